@@ -37,6 +37,7 @@ final class RecheckTimer {
         this.clock = clock;
     }
 
+    /// Replaces any earlier timer. A new one is started only if the CIB has `cluster-recheck-interval=0`.
     void set(Element document, Instant when) {
         cancel();
         boolean isOff =

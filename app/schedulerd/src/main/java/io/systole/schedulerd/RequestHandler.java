@@ -160,7 +160,7 @@ final class RequestHandler {
             return afterFailure(request, now, cause == null ? failed : cause);
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
-            return emptyDecision(document, now, Optional.empty());
+            return emptyDecision(document, now, /* notice= */ Optional.empty());
         }
     }
 
@@ -188,7 +188,7 @@ final class RequestHandler {
         Instant now = clock.instant();
         Cib cib = readCib(request.document());
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
-        var decision = LiveScheduler.decide(cib, now, policy, 0, request.version());
+        var decision = LiveScheduler.decide(cib, now, policy, /* transition= */ 0, request.version());
         var _ = ConfigurationProblems.of(request.document());
         var _ = decision.schedule().explanation().summary().lines();
         return GraphXml.write(decision.graph());
@@ -199,6 +199,8 @@ final class RequestHandler {
                 document, installed.orElseGet(() -> CibReader.pacemakerOf(document)));
     }
 
+    /// Runs Systole's scheduler. Of the violations that plan verification has found, the *accepted* ones stay in the graph
+    /// because a recovery needs their steps, and the *prevented* ones were left out.
     private DaemonDecision calculate(SchedulerRequest request, Instant now) {
         Element document = request.document();
         Cib cib = readCib(document);
@@ -219,14 +221,14 @@ final class RequestHandler {
                 series,
                 InputArchive.limitOf(series, cib, now),
                 summary,
-                decision.graph().hasWork()
+                /* atRest= */ decision.graph().hasWork()
                         ? Optional.empty()
                         : Optional.of(
                                 new DaemonDecision.AtRest(
                                         decision.schedule().heldResources(), alarms)),
-                firstViolation(decision.prevented())
+                /* notice= */ firstViolation(decision.prevented())
                         .map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
-                decision.graph()
+                /* askAgain= */ decision.graph()
                         .header("recheck-by")
                         .filter(_ -> policy == Policy.CONTINUITY)
                         .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds))));
@@ -267,7 +269,7 @@ final class RequestHandler {
                 failuresInARow <= RETRIES_BEFORE_FALLBACK && asksForContinuity(request, now);
         if (!shouldRetry) return fallBack(request, now, placeOf(failure));
         log.error(what + " No actions for now; retrying in 10 s.");
-        return emptyDecision(request.document(), now, Optional.empty());
+        return emptyDecision(request.document(), now, /* notice= */ Optional.empty());
     }
 
     private static String placeOf(Throwable failure) {
@@ -319,8 +321,8 @@ final class RequestHandler {
                 now,
                 InputSeries.ERROR,
                 inputsToKeep(InputSeries.ERROR, document),
-                List.of(),
-                hasWork ? Optional.empty() : Optional.of(DaemonDecision.AtRest.NOTHING),
+                /* summary= */ List.of(),
+                /* atRest= */ hasWork ? Optional.empty() : Optional.of(DaemonDecision.AtRest.NOTHING),
                 Optional.of(why),
                 again);
     }
@@ -334,6 +336,7 @@ final class RequestHandler {
                         .orElse(series.usualLimit());
     }
 
+    /// Logs why nothing is decided yet, and returns an empty graph that asks for a new request in 2 s.
     private DaemonDecision waiting(String why, Element document, Instant now) {
         log.notice(why);
         return new DaemonDecision(
@@ -342,12 +345,15 @@ final class RequestHandler {
                 now,
                 InputSeries.INPUT,
                 inputsToKeep(InputSeries.INPUT, document),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(now.plus(QUICK_RECHECK)));
+                /* summary= */ List.of(),
+                /* atRest= */ Optional.empty(),
+                /* notice= */ Optional.empty(),
+                /* askAgain= */ Optional.of(now.plus(QUICK_RECHECK)));
     }
 
+    /// Returns an empty graph after a failure, which asks for a new request after [#PAUSE].
+    ///
+    /// @param notice the problem to publish for the administrator, if any
     private DaemonDecision emptyDecision(
             Element document, Instant now, Optional<SchedulerNotice> notice) {
         Instant again = now.plus(PAUSE);
@@ -357,8 +363,8 @@ final class RequestHandler {
                 now,
                 InputSeries.ERROR,
                 inputsToKeep(InputSeries.ERROR, document),
-                List.of(),
-                notice.map(_ -> DaemonDecision.AtRest.NOTHING),
+                /* summary= */ List.of(),
+                /* atRest= */ notice.map(_ -> DaemonDecision.AtRest.NOTHING),
                 notice,
                 Optional.of(again));
     }

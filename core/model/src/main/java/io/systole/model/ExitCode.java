@@ -44,6 +44,7 @@ public final class ExitCode {
             case DEGRADED -> "Service is active but might fail soon";
             case DEGRADED_PROMOTED -> "Service is promoted but might fail soon";
             case NONE_YET -> "No exit status available";
+            // A shell reports a process that signal N has killed as 128 + N.
             default -> code > 128 && code < 255 ? "Interrupted by signal" : "Unknown exit status";
         };
     }

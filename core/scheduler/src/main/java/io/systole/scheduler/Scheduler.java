@@ -100,7 +100,7 @@ public final class Scheduler {
 
     /// Reads the facts, which are the same in all rounds.
     private Scheduler(Cib cib, Instant now, Policy policy, Secrets secrets) {
-        input = new Schedule.Input(cib, now, policy, secrets == Secrets.KNOWN);
+        input = new Schedule.Input(cib, now, policy, /* isLive= */ secrets == Secrets.KNOWN);
         situation = InterpretedStatus.read(Inventory.expand(cib, now, policy));
         constraints = Constraints.resolve(situation.inventory(), situation);
         drift = Drift.detect(situation, secrets);
@@ -116,7 +116,9 @@ public final class Scheduler {
                                         this::planAndRemember,
                                         this::placeAsPacemaker)
                                 .cheapest()
-                        : new ReplanningLoop.Result(plan(Holds.NONE), false);
+                        : new ReplanningLoop.Result(plan(Holds.NONE), /* isCutShort= */ false);
+        // The feasible part of a plan lacks the actions that could never begin, or must not begin
+        // yet.
         ImpactAnalysis analysis = result.plan().feasible();
         return new Schedule(
                 input,
@@ -132,8 +134,8 @@ public final class Scheduler {
         return round;
     }
 
-    /// Returns the placement under the policy `pacemaker`. The situation is derived again, because that policy reads the
-    /// histories differently.
+    /// Returns the placement under the policy `pacemaker`, which [ReplanningLoop] tries as one of its candidates. The
+    /// situation is derived again, because that policy reads the histories differently.
     private Assignment placeAsPacemaker() {
         var stock =
                 InterpretedStatus.read(

@@ -43,14 +43,15 @@ final class ModificationApplier {
             case Modification.Quorum(var value) -> document.setQuorum(value);
             case Modification.Watchdog(var value) -> document.setOption("have-watchdog", value);
             case Modification.NodeUp(var node) -> {
+                // A node that the configuration lacks is added to it.
                 document.adoptNodes();
-                document.setOnline(node, true);
+                document.setOnline(node, /* isOnline= */ true);
             }
-            case Modification.NodeDown(var node) -> document.setOnline(node, false);
+            case Modification.NodeDown(var node) -> document.setOnline(node, /* isOnline= */ false);
             case Modification.NodeFail(var node) when document.isRemote(node) -> loseRemote(node);
             // A lost node is one that is still expected, but has left the membership.
             case Modification.NodeFail(var node) ->
-                    document.setOnline(node, true).set("in_ccm", "false");
+                    document.setOnline(node, /* isOnline= */ true).set("in_ccm", "false");
             case Modification.Ticket(var ticket, var event) -> change(ticket, event);
             case Modification.OperationResult(var specification) -> inject(specification);
             case Modification.Standby(var node, var position) ->
@@ -62,8 +63,8 @@ final class ModificationApplier {
         }
     }
 
-    /// Simulates the loss of a remote node. The cluster notices it by the monitor of the connection, which can't be started
-    /// again anywhere.
+    /// Simulates the loss of a remote node. The monitor of its connection, with an interval of 60 s, fails on the host that
+    /// runs it. Each online host also gets a fatal start failure, so that the connection can't be started again anywhere.
     private void loseRemote(String name) {
         Observation observed = before.get();
         AgentName agent = observed.agent(name).orElseThrow();
@@ -71,13 +72,13 @@ final class ModificationApplier {
         var failure = AgentResult.atOnce(ExitCode.ERROR, "the remote node is unreachable", now);
         for (NodeStatus host : observed.status().nodes()) {
             if (host.kind() != NodeStatus.Kind.CLUSTER || !host.isOnline()) continue;
-            var record = document.node(host.name().value(), Optional.empty());
+            var record = document.node(host.name().value(), /* id= */ Optional.empty());
             if (observed.runningOn(host.name()).contains(name))
                 record.record(
-                        List.of(name), RecordedOperation.of(monitor, agent), ExitCode.OK, failure);
-            record.countFailure(new OperationKey(name, Task.START, 0), true, now, _ -> {});
+                        List.of(name), RecordedOperation.of(monitor, agent), /* expected= */ ExitCode.OK, failure);
+            record.countFailure(new OperationKey(name, Task.START, 0), /* fatal= */ true, now, _ -> {});
         }
-        document.node(name, Optional.empty()).set("in_ccm", "false");
+        document.node(name, /* id= */ Optional.empty()).set("in_ccm", "false");
     }
 
     private void change(String ticket, Modification.TicketEvent event) {
@@ -111,7 +112,7 @@ final class ModificationApplier {
             warnings.add("Invalid resource name: " + resource);
             return;
         }
-        var node = document.node(specification.node(), Optional.empty());
+        var node = document.node(specification.node(), /* id= */ Optional.empty());
         // A probe that does not find the resource is no failure.
         boolean absent =
                 specification.exitCode() == ExitCode.NOT_RUNNING && operation.intervalMillis() == 0;
@@ -126,7 +127,7 @@ final class ModificationApplier {
         node.record(
                 List.of(resource),
                 RecordedOperation.of(operation, agent.get()),
-                ExitCode.OK,
+                /* expected= */ ExitCode.OK,
                 result);
     }
 }

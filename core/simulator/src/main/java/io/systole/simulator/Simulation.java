@@ -37,7 +37,7 @@ public final class Simulation {
 
     /// Returns the CIB after the plan has been carried out without a failure.
     public static Cib after(Schedule schedule) {
-        return after(schedule, List.of());
+        return after(schedule, /* failures= */ List.of());
     }
 
     /// @param failures operations that fail, as `RSC_TASK_INTERVAL@NODE=RC`
@@ -55,6 +55,9 @@ public final class Simulation {
         return document.read(input.cib());
     }
 
+    /// Returns the CIB with the modifications applied.
+    ///
+    /// @param present the time of injected results, and of the evaluation of rules unless the CIB has an execution date
     public static Cib modified(Cib cib, List<Modification> modifications, Instant present) {
         if (modifications.isEmpty()) return cib;
         Instant instant = cib.executionDate().orElse(present);
@@ -65,6 +68,7 @@ public final class Simulation {
         return document.read(cib);
     }
 
+    /// Simulates as far as the request's depth asks: only the status, the schedule too, or also its execution.
     private SimulationReport run() {
 
         if (isUntouched() && request.depth() != Depth.STATUS) {
@@ -73,13 +77,13 @@ public final class Simulation {
             var schedule = schedule(request.cib());
             return report(
                     schedule.explanation().observation(),
-                    List.of(),
-                    List.of(),
+                    /* changed= */ List.of(),
+                    /* warnings= */ List.of(),
                     request.cib(),
                     schedule);
         }
         var before = Scheduler.observe(request.cib(), request.instant());
-        if (isUntouched()) return report(before, List.of(), List.of(), request.cib(), null);
+        if (isUntouched()) return report(before, /* changed= */ List.of(), /* warnings= */ List.of(), request.cib(), /* schedule= */ null);
         var injection = new ModificationApplier(document, () -> before, request.present());
         request.modifications().forEach(injection::apply);
         var input = document.read(request.cib());
@@ -110,9 +114,9 @@ public final class Simulation {
                     warnings,
                     input,
                     Optional.ofNullable(schedule),
-                    Optional.empty(),
-                    Optional.empty(),
-                    input);
+                    /* execution= */ Optional.empty(),
+                    /* after= */ Optional.empty(),
+                    /* output= */ input);
         }
         var observation = schedule.explanation().observation();
         var execution =
@@ -139,6 +143,7 @@ public final class Simulation {
                 output);
     }
 
+    /// Returns the remarks on the CIB, in the words of `crm_simulate`.
     private List<String> remarks() {
         boolean unvalidated =
                 request.cib().attribute("validate-with").filter("none"::equals).isPresent();

@@ -13,6 +13,9 @@ import java.util.Optional;
 
 /// Injects faults into the simulated cluster between operations: crashes, missing definitions and disks, and wrong monitor
 /// results. For faults of single operations, see [Faults].
+///
+/// A fault that a host would report calls `cluster.facts().wake()`, so that the simulated hosts publish their host facts
+/// again.
 public final class ResourceFaults {
     private final SimulatedCluster cluster;
     private final ActualResources running;
@@ -44,10 +47,10 @@ public final class ResourceFaults {
                         .filter(it -> source.fault(it).orElse(null) instanceof Fault.Slow);
         if (migration.isPresent()) {
             source.abort(migration.get());
-            return new Crash(host, true);
+            return new Crash(host, /* isNoticed= */ true);
         }
         boolean isWatched = cluster.host(host).watches(resource);
-        if (isWatched) noticeSoon(host, resource, Optional.empty());
+        if (isWatched) noticeSoon(host, resource, /* exitCode= */ Optional.empty());
         return new Crash(host, isWatched);
     }
 
@@ -69,13 +72,13 @@ public final class ResourceFaults {
     public void removeDefinition(String resource, NodeName host) {
         agents.removeDefinition(resource, host);
         cluster.facts().wake();
-        if (running.runs(resource, host)) noticeSoon(host, resource, Optional.empty());
+        if (running.runs(resource, host)) noticeSoon(host, resource, /* exitCode= */ Optional.empty());
     }
 
     public void restoreDefinition(String resource, NodeName host) {
         agents.restoreDefinition(resource, host);
         cluster.facts().wake();
-        if (running.runs(resource, host)) noticeSoon(host, resource, Optional.empty());
+        if (running.runs(resource, host)) noticeSoon(host, resource, /* exitCode= */ Optional.empty());
     }
 
     /// Reports the running migration as aborted, as `systoled` does before it aborts one.
@@ -132,13 +135,13 @@ public final class ResourceFaults {
     /// Lets the next monitors time out although the resource runs.
     public void hangMonitor(String resource, int times) {
         agents.hangMonitors(resource, times);
-        running.host(resource).ifPresent(name -> noticeSoon(name, resource, Optional.empty()));
+        running.host(resource).ifPresent(name -> noticeSoon(name, resource, /* exitCode= */ Optional.empty()));
     }
 
     /// Lets each monitor of the running resource fail until it is restarted. A probe doesn't notice this.
     public void makeUnhealthy(String resource) {
         agents.makeUnhealthy(resource);
-        running.host(resource).ifPresent(name -> noticeSoon(name, resource, Optional.empty()));
+        running.host(resource).ifPresent(name -> noticeSoon(name, resource, /* exitCode= */ Optional.empty()));
     }
 
     /// Makes the resource's monitors on the host report soon.

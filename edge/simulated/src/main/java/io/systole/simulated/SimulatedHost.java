@@ -54,6 +54,7 @@ public final class SimulatedHost {
         final Duration interval;
         final Consumer<AgentResult> report;
         AgentResult last;
+        /// How many runs are scheduled and have not happened yet.
         int dueRuns;
 
         Monitor(
@@ -84,6 +85,7 @@ public final class SimulatedHost {
     private final ControllerMemory memory = new ControllerMemory();
     private boolean isOn;
     private boolean broken;
+    /// Counts the boots, so that a timer from before the last power loss has no effect.
     private int boots;
 
     /// The generation of the host's controller. The results of calls from an earlier generation are dropped.
@@ -174,6 +176,7 @@ public final class SimulatedHost {
         else begin(call, whenEnded);
     }
 
+    /// Starts the agent, and schedules its end: its result after the usual time, or its kill at the timeout.
     private void begin(AgentCall call, Consumer<AgentResult> whenEnded) {
         Instant began = time.now();
         Optional<Fault> fault = faults.of(call, name).or(() -> agents.hang(call));
@@ -231,7 +234,7 @@ public final class SimulatedHost {
     /// Completes the call at once, as if there were no fault. Has no effect if the call has ended.
     void finish(Call running) {
         Optional.ofNullable(endings.get(running))
-                .ifPresent(it -> it.end().accept(() -> ended(running, Optional.empty())));
+                .ifPresent(it -> it.end().accept(() -> ended(running, /* fault= */ Optional.empty())));
     }
 
     int boots() {
@@ -274,7 +277,7 @@ public final class SimulatedHost {
             AgentCall call, Duration interval, AgentResult first, Consumer<AgentResult> report) {
         var monitor = new Monitor(call, interval, first, report);
         monitors.put(call.resource() + "/" + interval, monitor);
-        if (first.exitCode() == ExitCode.ERROR) runSoon(monitor, Optional.empty());
+        if (first.exitCode() == ExitCode.ERROR) runSoon(monitor, /* exitCode= */ Optional.empty());
     }
 
     void cancelMonitor(String resource, Duration interval) {
@@ -312,6 +315,9 @@ public final class SimulatedHost {
         return monitors.values().stream().anyMatch(it -> it.dueRuns > 0);
     }
 
+    /// Schedules one run of the monitor after its interval.
+    ///
+    /// @param exitCode the result to report instead of the true one, if any
     private void runSoon(Monitor monitor, Optional<Integer> exitCode) {
         monitor.dueRuns++;
         time.after(
@@ -327,7 +333,7 @@ public final class SimulatedHost {
                                     : exitCode.orElseGet(
                                             () -> agents.perform(monitor.call, name, time.now()));
                     // After an injected result, another run finds the true state.
-                    if (hangs || exitCode.isPresent()) runSoon(monitor, Optional.empty());
+                    if (hangs || exitCode.isPresent()) runSoon(monitor, /* exitCode= */ Optional.empty());
                     if (status == monitor.last.status() && code == monitor.last.exitCode()) return;
                     monitor.last = new AgentResult(status, code, "", time.now(), Duration.ZERO);
                     monitor.report.accept(monitor.last);

@@ -74,6 +74,7 @@ public final class LiveAccess implements ClusterAccess {
         return SchedulerCommand.failure(failure);
     }
 
+    /// Whether the DC runs Pacemaker's own scheduler. Only Systole's scheduler announces itself in an attribute.
     private boolean isStockDeciding() throws ToolException {
         var dc = tools.nodes().stream().filter(ClusterNode::isDc).findFirst();
         return dc.isPresent()

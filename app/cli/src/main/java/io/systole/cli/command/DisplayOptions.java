@@ -32,7 +32,7 @@ public record DisplayOptions(Options.Value<Tool> tool, BooleanSupplier isVerbose
         return new Display(
                 Terminal.width().orElse(Display.DEFAULT_WIDTH),
                 tool.given().orElseGet(DisplayOptions::installed),
-                tool.given().isEmpty(),
+                /* prefersSystole= */ tool.given().isEmpty(),
                 isVerbose.getAsBoolean(),
                 Optional.of(ZoneId.systemDefault()));
     }
@@ -42,8 +42,8 @@ public record DisplayOptions(Options.Value<Tool> tool, BooleanSupplier isVerbose
         return new Display(
                 Terminal.width().orElse(Display.DEFAULT_WIDTH),
                 Tool.PACEMAKER,
-                true,
-                false,
+                /* prefersSystole= */ true,
+                /* verbose= */ false,
                 Optional.of(ZoneId.systemDefault()));
     }
 

@@ -66,7 +66,7 @@ public final class Terminal {
     }
 
     private static int height() {
-        return Math.max(USUAL_HEIGHT / 2, size(0).orElse(USUAL_HEIGHT));
+        return Math.max(USUAL_HEIGHT / 2, size(/* field= */ 0).orElse(USUAL_HEIGHT));
     }
 
     /// Returns an exported `COLUMNS`, or else the terminal's width; empty if there is neither.
@@ -74,7 +74,7 @@ public final class Terminal {
         return Optional.ofNullable(System.getenv("COLUMNS"))
                 .filter(it -> it.matches("\\d{1,6}"))
                 .map(Integer::valueOf)
-                .or(() -> isInteractive() ? size(1) : Optional.empty())
+                .or(() -> isInteractive() ? size(/* field= */ 1) : Optional.empty())
                 .map(it -> Math.max(Display.MIN_WIDTH, it));
     }
 

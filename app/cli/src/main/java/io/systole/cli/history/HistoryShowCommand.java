@@ -48,8 +48,12 @@ final class HistoryShowCommand extends ClusterCommand {
                         () ->
                                 HistoryText.data(
                                         new ExplainedHistory(
-                                                decisions, hosts, List.of(), List.of(), List.of(),
-                                                List.of())),
+                                                decisions,
+                                                hosts,
+                                                /* alarms= */ List.of(),
+                                                /* failedChecks= */ List.of(),
+                                                /* followedDisks= */ List.of(),
+                                                /* gaps= */ List.of())),
                         () ->
                                 text.renderHosts(hosts)
                                         + decisions.stream()

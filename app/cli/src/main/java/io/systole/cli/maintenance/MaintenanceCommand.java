@@ -29,7 +29,7 @@ public final class MaintenanceCommand extends ClusterCommand {
                                         access,
                                         "on",
                                         "Unmanage a VM: the cluster only monitors it.",
-                                        name -> new ManageResource(name, false),
+                                        name -> new ManageResource(name, /* isManaged= */ false),
                                         "  systole maintenance on web")
                                 .command())
                 .addSubcommand(
@@ -38,7 +38,7 @@ public final class MaintenanceCommand extends ClusterCommand {
                                         access,
                                         "off",
                                         "Manage a VM again.",
-                                        name -> new ManageResource(name, true),
+                                        name -> new ManageResource(name, /* isManaged= */ true),
                                         "  systole maintenance off web")
                                 .command());
         command().addSubcommand("status", new MaintenanceStatusCommand(access).command());

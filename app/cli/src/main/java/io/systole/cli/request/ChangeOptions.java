@@ -23,7 +23,7 @@ public final class ChangeOptions {
     private Optional<Flag> force = Optional.empty();
 
     public ChangeOptions(Options options) {
-        this(options, true);
+        this(options, /* hasTimeout= */ true);
     }
 
     /// @param hasTimeout false for a command that gives `--timeout` another meaning

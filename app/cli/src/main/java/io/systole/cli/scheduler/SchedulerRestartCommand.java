@@ -7,7 +7,8 @@ import java.util.function.Supplier;
 
 /// `systole scheduler restart`: starts the installed version of Systole in place of the running one.
 final class SchedulerRestartCommand extends SchedulerSubcommand {
-    final Supplier<Approval> consent = SchedulerCommand.consent(options, "");
+    /// The options `--plan` and `--yes`.
+    final Supplier<Approval> consent = SchedulerCommand.consent(options, /* more= */ "");
 
     SchedulerRestartCommand(SchedulerCommand parent) {
         super(parent);
@@ -24,6 +25,6 @@ final class SchedulerRestartCommand extends SchedulerSubcommand {
 
     @Override
     public Integer call() {
-        return parent.execute(this, consent.get(), Optional.empty(), Handover::restart);
+        return parent.execute(this, consent.get(), /* why= */ Optional.empty(), Handover::restart);
     }
 }

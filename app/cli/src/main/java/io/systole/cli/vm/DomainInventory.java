@@ -36,12 +36,17 @@ final class DomainInventory {
 
     private final TargetHosts hosts;
     private final List<Guest> configured;
+    /// What the hosts have reported: that a domain is defined, runs, is suspended, or is named in a file.
     private final List<DomainFact> listed = new ArrayList<>();
+    /// By host, the definitions of the wanted domains.
     private final Map<NodeName, Map<Call, Reply>> texts;
 
     /// For each definition file of the cluster, the domain names that resource agents read in the hosts' copies of it.
     private final Map<String, List<String>> domainNamesByFile = new HashMap<>();
 
+    /// Asks the hosts twice. First each host lists its domains, and the domain that it finds in each definition file of the
+    /// cluster (`NAMED`). Then the hosts that know a wanted domain send its definition.
+    ///
     /// @param wanted the domains whose definitions are fetched
     DomainInventory(TargetHosts hosts, List<String> wanted) {
         this.hosts = hosts;
@@ -50,7 +55,7 @@ final class DomainInventory {
                 configured.stream()
                         .map(it -> it.definition().orElse("") + "\n")
                         .collect(Collectors.joining());
-        hosts.survey(new Call(Verb.LIST, "", files))
+        hosts.survey(new Call(Verb.LIST, /* subject= */ "", files))
                 .forEach((host, reply) -> listed.addAll(DomainFact.parse(host, reply.text())));
         for (DomainFact it : listed)
             if (it.fact() == Fact.NAMED)
@@ -71,6 +76,7 @@ final class DomainInventory {
                                         .toList());
     }
 
+    /// Returns the call that fetches the definition behind a fact: from its file, or else from libvirt.
     private static Call call(DomainFact it) {
         if (!it.file().isEmpty()) return new Call(Verb.READ, it.file());
         return new Call(it.fact() == Fact.RUNNING ? Verb.DUMP_LIVE : Verb.DUMP, it.domain());
@@ -90,7 +96,8 @@ final class DomainInventory {
                 .findFirst();
     }
 
-    /// Returns the domains that the VM's agent looks for: the hosts' copies of its definition may differ.
+    /// Returns the domains that the VM's agent looks for. There may be several, because the hosts' copies of its definition
+    /// may differ. If no host has a copy, the name from the file is taken as empty.
     private Stream<String> domainsOf(Guest vm) {
         return domainNamesByFile.getOrDefault(vm.definition().orElse(""), List.of("")).stream()
                 .flatMap(it -> vm.kind().domain(vm.resource(), vm.parameters(), it).stream());

@@ -72,6 +72,7 @@ final class VmImporter {
     private final VmResources resources;
     private final List<String> ids = new ArrayList<>();
     private final List<Candidate> candidates = new ArrayList<>();
+    /// The warnings and explanations that the plan shows.
     private final List<String> remarks = new ArrayList<>();
     private final Map<NodeName, List<Call>> autostarts = new LinkedHashMap<>();
 
@@ -174,6 +175,8 @@ final class VmImporter {
         return place + "/" + definition.name() + definition.kind().extension;
     }
 
+    /// Returns all paths whose storage must be looked up for the VM: its disks, its state files, and the places of its
+    /// definition.
     private Stream<String> sources(Candidate vm) {
         return Stream.of(
                         StorageLocator.sources(vm.uses()),
@@ -183,6 +186,11 @@ final class VmImporter {
                 .filter(it -> !it.isEmpty());
     }
 
+    /// Plans the addition of one VM, and changes nothing yet. It finds the resources that provide the VM's storage, and
+    /// tells `takeover` and `copies` what they will have to do.
+    ///
+    /// @param takeover saves the TPM state and UEFI variables, and removes libvirt's own definition
+    /// @param copies writes the definition to the hosts
     private NewVm plan(
             Candidate vm,
             String path,
@@ -207,7 +215,7 @@ final class VmImporter {
                                 vm.home(),
                                 vm.host().isPresent(),
                                 vm.guest()),
-                        Optional.empty());
+                        /* former= */ Optional.empty());
         prepared.obstacle()
                 .ifPresent(it -> {
                     if (!choices.isForced())
@@ -218,7 +226,7 @@ final class VmImporter {
         takeover.removeOwnDefinition(definition);
         Stream.concat(Stream.of(path), definition.stateCopy().map(StateCopy::directory).stream())
                 .forEach(it -> storage.on(vm.home()).resource(it).ifPresent(needs::add));
-        var planned = copies.plan(path, definition.text(), Optional.empty(), vm.found().origin());
+        var planned = copies.plan(path, definition.text(), /* inCib= */ Optional.empty(), vm.found().origin());
         var added =
                 new NewVm(
                         vm.id(),
@@ -265,6 +273,7 @@ final class VmImporter {
 
                     @Override
                     public void beforeChange() throws InterruptedException {
+                        // This method is called again if the request has to be planned again.
                         if (isPrepared) return;
                         takeover.saveState(REPEAT);
                         copies.write(REPEAT);

@@ -41,7 +41,7 @@ final class ImplicitIds {
         var resources = root.child("configuration").flatMap(it -> it.child("resources"));
         if (resources.isEmpty()) return List.of();
         var ids = new ImplicitIds(resources.get(), file);
-        ids.addChildren(resources.get(), true);
+        ids.addChildren(resources.get(), /* hasGuests= */ true);
         return List.copyOf(ids.problems.values());
     }
 
@@ -49,7 +49,7 @@ final class ImplicitIds {
     private void addChildren(Element parent, boolean hasGuests) {
         for (Element element : parent.children()) {
             if (!RESOURCES.contains(element.name())) continue;
-            if (!element.id().isEmpty()) claim(element.id(), new Owner(element, ""));
+            if (!element.id().isEmpty()) claim(element.id(), new Owner(element, /* implied= */ ""));
             if (element.is("bundle")) addParts(element);
             if (!element.is("primitive"))
                 addChildren(element, element.is("group") && parent.is("resources"));
@@ -57,7 +57,8 @@ final class ImplicitIds {
         }
     }
 
-    /// Only literal pairs define a guest node, and the last one counts.
+    /// Claims the id of the guest node that the primitive's `remote-node` names. Only literal pairs define a guest node,
+    /// and the last one counts. A connection that `crm_simulate` has written out is that same resource, and no collision.
     private void addGuestNode(Element primitive) {
         String name = "";
         for (Element block : primitive.children())

@@ -15,7 +15,7 @@ public final class XenDiskComparison {
         var changes = new ArrayList<DeviceChange>();
         for (HostUse use : defined.uses())
             if (use.role() == HostUse.Role.DISK && !used.contains(use.source()))
-                changes.add(change(use.source(), false));
+                changes.add(change(use.source(), /* isAttached= */ false));
         // The targets of scripts are not among the parsed uses, so each disk is searched for in the
         // text, without its comment lines.
         String settings = defined.text().replaceAll("(?m)^\\h*#.*", "");
@@ -23,17 +23,20 @@ public final class XenDiskComparison {
             if (!disk.isEmpty()
                     && !Pattern.compile("[\"':=,\\s]" + Pattern.quote(disk) + "\\s*[\"',]")
                             .matcher(settings)
-                            .find()) changes.add(change(disk, true));
+                            .find()) changes.add(change(disk, /* isAttached= */ true));
         return changes;
     }
 
-    /// The target of a script may hold a password, so only paths are shown.
+    /// Describes one difference. The target of a script may hold a password, so only paths are shown, and the key is a
+    /// hash.
+    ///
+    /// @param isAttached true if only the guest has the disk, false if only the definition has it
     private static DeviceChange change(String disk, boolean isAttached) {
         String label = disk.startsWith("/") ? "the disk " + disk : "a disk from the network";
         return new DeviceChange(
                 DeviceChange.Kind.HARDWARE,
                 DeviceChange.keyOfDisk(Integer.toHexString(disk.hashCode())),
-                isAttached ? "" : label,
-                isAttached ? label : "");
+                /* defined= */ isAttached ? "" : label,
+                /* used= */ isAttached ? label : "");
     }
 }

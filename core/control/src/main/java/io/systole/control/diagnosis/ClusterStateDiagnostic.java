@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 /// Finds the most urgent dangers: a resource that is active twice, maintenance mode, no quorum, or no working fencing. Both
 /// `systole audit` and `systole doctor` begin with them.
 public final class ClusterStateDiagnostic {
+    /// The consequence that findings about fencing state.
     static final String DOWN =
             "If a host is lost and can't be fenced, its VMs are not started elsewhere.";
 
@@ -58,6 +59,7 @@ public final class ClusterStateDiagnostic {
         return Stream.concat(diagnostic.all().stream(), diagnostic.down().stream()).toList();
     }
 
+    /// Returns the [#present] dangers, and the risk that two hosts fence each other.
     List<Finding> all() {
         return Stream.concat(present().stream(), FenceRaceDiagnostic.in(cluster, advisor).stream())
                 .toList();
@@ -158,6 +160,7 @@ public final class ClusterStateDiagnostic {
                 cluster.clusterNodes().stream()
                         .filter(it -> !CibValues.isOnline(cluster.document(), it))
                         .toList();
+        // The resources that the plan interrupts on the hosts that are still there.
         var stopping =
                 plan.explanation().outcomes().stream()
                         .filter(it -> it.disturbed() && !missing.containsAll(it.before()))
@@ -182,13 +185,15 @@ public final class ClusterStateDiagnostic {
                                                                 + it.text()
                                                                 + ".")
                                                 .orElse(""),
-                                        new Reason.NoQuorum(missing, "")
+                                        new Reason.NoQuorum(missing, /* value= */ "")
                                                 .ifHostStaysOff(cluster.clusterNodes().size())
                                                 .map(" "::concat)
                                                 .orElse("")),
                         NextStep.of(fix)));
     }
 
+    /// Reports that fencing is disabled, that there is no device, or which hosts can't be fenced. Enabling fencing is
+    /// suggested as a command only if each host could then be fenced.
     private Stream<Finding> noFencing() {
         boolean hasDevice =
                 !FenceDevices.all(cluster.document()).isEmpty()

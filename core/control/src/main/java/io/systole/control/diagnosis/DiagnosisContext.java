@@ -17,9 +17,11 @@ import java.util.stream.Stream;
 
 /// The input that all diagnostics of `systole doctor` share.
 ///
-/// @param audit      missing if it would take too long
+/// @param fencing    for each host, whether it can be fenced
+/// @param audit      the simulated drain and loss of each host; empty if that would take too long
 /// @param schedulers the schedulers of the online hosts
 /// @param isRecorded whether `systoled` starts at boot on the local host, if that is known
+/// @param advisor    simulates a fix before it is suggested
 public record DiagnosisContext(
         Snapshot snapshot,
         ClusterStatus status,

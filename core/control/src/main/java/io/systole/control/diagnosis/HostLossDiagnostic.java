@@ -26,6 +26,8 @@ import java.util.function.Consumer;
 final class HostLossDiagnostic {
     private HostLossDiagnostic() {}
 
+    /// Reports three kinds of findings: a promotable resource that would have no promoted instance, a cluster that is not
+    /// protected in general, and resources that would stay down after the loss of a certain host.
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
         Protection protection = cluster.status().protection();
         var drained =
@@ -53,11 +55,12 @@ final class HostLossDiagnostic {
                 .forEach(it -> found.accept(DrainDiagnostic.finding(Severity.DANGER, it)));
         boolean isAtRisk =
                 protection.level() == Level.AT_RISK || protection.level() == Level.UNPROTECTED;
-        boolean isLastHost =
+        // During the maintenance, no further host may be lost.
+        boolean hasNoSpareHost =
                 protection.level() == Level.IN_MAINTENANCE && protection.mayLose().isEmpty();
         // This general finding is left out if a more specific one explains the risk: from the
         // audit, about a domain, or about the state of the cluster.
-        if ((isAtRisk || isLastHost)
+        if ((isAtRisk || hasNoSpareHost)
                 && downAfterLoss.isEmpty()
                 && unpromoted.isEmpty()
                 && !DomainRisk.isOnlyRisk(cluster.status())
@@ -78,7 +81,7 @@ final class HostLossDiagnostic {
                                 undrain.orElseGet(() ->
                                         NextStep.Known.WHY_NOT.with(
                                                 resources.getFirst(),
-                                                other(cluster, hosts.getFirst()))))));
+                                                anotherHost(cluster, hosts.getFirst()))))));
     }
 
     /// Maps each list of resources that would stay down to the hosts whose loss causes that.
@@ -86,6 +89,8 @@ final class HostLossDiagnostic {
         var downAfterLoss = new LinkedHashMap<List<String>, List<NodeName>>();
         for (Audit audit : cluster.audit().stream().toList())
             for (EventImpact impact : audit.trials(HostScenario.LOST, cluster.status().policy())) {
+                // A surprise is an outage that an administrator would not expect. Without `to`, the
+                // resource does not start again.
                 List<String> resources =
                         impact.surprises().stream()
                                 .filter(outage -> outage.to().isEmpty())
@@ -99,7 +104,7 @@ final class HostLossDiagnostic {
         return downAfterLoss;
     }
 
-    private static String other(DiagnosisContext cluster, NodeName lost) {
+    private static String anotherHost(DiagnosisContext cluster, NodeName lost) {
         return cluster.status().hosts().stream()
                 .map(HostStatus::name)
                 .filter(host -> !host.equals(lost))

@@ -49,6 +49,7 @@ public final class ResourceRelease {
     /// Returns the reminder that `status` shows for an incomplete removal.
     public static Optional<String> reminder(Element document) {
         return resources(document).stream()
+                // A resource that is in the configuration again needs no reminder.
                 .filter(it -> ResourceSettings.find(document, it).isEmpty())
                 .findFirst()
                 .map(it ->
@@ -80,8 +81,9 @@ public final class ResourceRelease {
         return withoutOption(withoutOption(restored, NOTE), FORMER);
     }
 
-    /// Returns `stop-orphan-resources` or its newer name, `stop-removed-resources`. From Pacemaker 3.0.2 on the older name is
-    /// deprecated, and the newer takes precedence. A name that the CIB sets already stays in use.
+    /// Returns the name under which to set the option: `stop-orphan-resources`, or the newer `stop-removed-resources`. From
+    /// Pacemaker 3.0.2 on the older name is deprecated, and the newer takes precedence. If the CIB sets only the older
+    /// name, that name stays in use. Otherwise the release of the DC decides, if it is known.
     public static String option(Element document) {
         String newer = "stop-removed-resources";
         String older = "stop-orphan-resources";
@@ -94,7 +96,8 @@ public final class ResourceRelease {
                 .orElse(hasNewer ? newer : older);
     }
 
-    /// Changes an option in the first property set that has it, or else adds the option.
+    /// Changes an option in the first property set that has it, or else adds the option. A set has the option if
+    /// `TreeEdit.withoutPair` returns another object for it.
     private static Element withOption(Element document, String name, String value) {
         return CibValues.option(document, name).isEmpty()
                 ? CibValues.withOption(document, name, value)

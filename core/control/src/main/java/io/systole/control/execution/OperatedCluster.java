@@ -50,10 +50,13 @@ public final class OperatedCluster {
     private final Cluster cluster;
     private final ClusterTime time;
     private final Function<Optional<Policy>, Policy> policy;
+    /// The user in whose name changes are made; present only in an instance from [#forRequest].
     private final Optional<String> user;
     private final List<Event> events = new ArrayList<>();
 
+    /// By default a change does not wait at all.
     private Patience patience = _ -> false;
+    /// The cached view, and below it the status that was computed from this view.
     private Optional<ClusterView> view = Optional.empty();
     private Optional<ClusterStatus> knownStatus = Optional.empty();
 
@@ -165,6 +168,7 @@ public final class OperatedCluster {
         return view.orElseThrow();
     }
 
+    /// Whether the time alone may have changed the scheduler's decision, and the view is older than [#LONGEST_VIEW].
     private boolean isOutdated(ClusterView old) {
         return old.outdated().filter(now()::isAfter).isPresent()
                 && now().isAfter(old.now().plus(LONGEST_VIEW));
@@ -202,11 +206,11 @@ public final class OperatedCluster {
 
     /// Waits until there is no [#danger]. Returns false if the [Patience] ends first.
     boolean awaitMigrations(Element changed) {
-        var known = new IdentityHashMap<Element, Progress>();
+        var progressByCib = new IdentityHashMap<Element, Progress>();
         return patience.await(now -> {
             // Simulating takes several plans, so do it once for each CIB.
-            known.keySet().removeIf(it -> it != now.document());
-            return known.computeIfAbsent(
+            progressByCib.keySet().removeIf(it -> it != now.document());
+            return progressByCib.computeIfAbsent(
                     now.document(),
                     _ ->
                             new UnfinishedMigrations(now.snapshot())

@@ -82,12 +82,14 @@ public final class RequestSubmission {
                 attempt--;
                 continue;
             }
+            // If the operator was asked, time has passed, so plan again.
             if (requester.getConsent(plan, plan.needingConsent(request))) continue;
             ClusterReply reply =
                     request.isUrgent()
                             ? cluster.changeAtOnce(now.document(), plan.changed())
                             : cluster.change(now.document(), plan.changed());
             if (!(reply instanceof ClusterReply.Refused(var cause))) return Optional.empty();
+            // The refusal is final, unless a concurrent change of the configuration has caused it.
             if (CibValues.hasSameConfiguration(now.document(), cluster.document()))
                 return Optional.of(
                         new Rejection(Kind.REFUSED_BY_CLUSTER, "The cluster refused it: " + cause));

@@ -79,6 +79,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
                 entry.asArrivalOf(departure.entry(), PROBED_ARRIVAL_ID));
     }
 
+    /// Returns the transition key, which identifies the step that has caused the operation.
     String key() {
         return entry.attribute("transition-key", "");
     }

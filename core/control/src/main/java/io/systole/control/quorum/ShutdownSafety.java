@@ -36,9 +36,11 @@ public sealed interface ShutdownSafety {
     }
 
     /// @param others further hosts that may shut down at any time
+    /// @param known the present votes; empty if Corosync has not reported them
+    /// @param then what the cluster does when it loses its quorum
     static ShutdownSafety of(
             NodeName host, List<NodeName> others, Optional<Votes> known, QuorumLoss then) {
-        if (then == QuorumLoss.IGNORE) return new Harmless(false);
+        if (then == QuorumLoss.IGNORE) return new Harmless(/* waitsForAll= */ false);
         if (known.isEmpty()) return new Unknown();
         Votes votes = known.get();
         Votes left = votes.without(others).without(List.of(host));

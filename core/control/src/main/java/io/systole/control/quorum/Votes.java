@@ -35,12 +35,12 @@ public record Votes(
     /// Returns a configuration with one vote for each host, and `two_node` for two hosts.
     public static Votes oneEach(List<NodeName> members, int configured) {
         return new Votes(
-                members.stream().map(host -> new Voter(host, 1, false)).toList(),
-                0,
-                configured,
-                configured <= 2 ? 1 : configured / 2 + 1,
-                false,
-                false);
+                members.stream().map(host -> new Voter(host, /* votes= */ 1, /* hasDevice= */ false)).toList(),
+                /* device= */ 0,
+                /* expected= */ configured,
+                /* needed= */ configured <= 2 ? 1 : configured / 2 + 1,
+                /* waitForAll= */ false,
+                /* tieBreaker= */ false);
     }
 
     public boolean has(NodeName host) {

@@ -40,7 +40,9 @@ public final class CopyRepairer {
     /// The pause between two calls of [#update].
     public static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    /// The longest time between two scans. A *scan* compares each copy with its version in the CIB, and gives a
+    /// [CopyReport] for each VM. A change of the notes in the CIB causes a scan at once.
+    private static final Duration SCAN_INTERVAL = Duration.ofSeconds(5);
 
     /// The pause before a fetch is repeated: `RETRY` for a missing or older copy, `RARE_RETRY` for an edited or unnumbered one.
     private static final Duration RETRY = Duration.ofSeconds(10);
@@ -64,7 +66,10 @@ public final class CopyRepairer {
     private final Consumer<String> log;
     private final Map<String, Attempt> attempts = new HashMap<>();
 
+    /// By VM, what the CIB records about its definition: the current version, the hosts that lack it, and the outdated
+    /// disks.
     private Map<String, DefinitionNotes> notes = Map.of();
+    /// The section from which `notes` was read. It is compared by identity, to save reading the notes each second.
     private @Nullable Element configuration;
     private Instant scannedAt = Instant.EPOCH;
     private List<CopyReport> lastReports = List.of();
@@ -107,7 +112,7 @@ public final class CopyRepairer {
         Map<String, DefinitionNotes> before = notes;
         if (present != configuration) notes = DefinitionNotes.all(document);
         configuration = present;
-        if (notes.equals(before) && isWithin(INTERVAL, scannedAt)) return;
+        if (notes.equals(before) && isWithin(SCAN_INTERVAL, scannedAt)) return;
         scannedAt = clock.instant();
         try {
             repair();
@@ -134,6 +139,9 @@ public final class CopyRepairer {
         return versions;
     }
 
+    /// Scans the copies, fetches those that are due, and records the results in the CIB.
+    ///
+    /// @throws IOException if a copy is still missing or older than the current version, or a result can't be recorded
     private void repair() throws IOException {
         List<String> managed =
                 notes.entrySet().stream()
@@ -159,6 +167,7 @@ public final class CopyRepairer {
                     answer.errors().stream().findFirst().orElse("no host that is online has it");
             List<CopyReport> fetched = answer.reports();
             fetched.forEach(it -> reports.put(it.vm(), it));
+            // A newer copy is left to `recordScan`, which first checks its disk images.
             recordInCib(
                     fetched.stream().filter(it -> it.state() != State.NEWER).toList(), Map.of());
             cleanUpRepaired(
@@ -189,7 +198,8 @@ public final class CopyRepairer {
         for (CopyReport report : reports)
             try {
                 if (report.state() == State.NEWER) {
-                    // Its writer is usually about to record it, so it must be seen twice.
+                    // The program that wrote the copy is usually about to record it. So the copy is
+                    // recorded here only if two scans in a row have found it.
                     if (!lastReports.contains(report)) continue;
                     outdated.put(
                             report.vm(), abandonedImages(report, firstReports.contains(report)));
@@ -210,7 +220,9 @@ public final class CopyRepairer {
     private List<OutdatedDisk> abandonedImages(CopyReport newer, boolean isFromBeforeBoot)
             throws IOException {
         List<NodeName> active = ActiveOnHost.hosts(cluster.document(), newer.vm());
+        // There is nothing to compare if all hosts share the file, or the VM runs on this host.
         if (newer.isShared() || active.contains(host)) return List.of();
+        // The witnesses are the hosts whose copies show which images the VM has used meanwhile.
         var witnesses = new LinkedHashSet<>(active);
         if (isFromBeforeBoot) witnesses.addAll(writer.peers());
         return helper.compareImages(newer.vm(), version(newer.vm()), List.copyOf(witnesses));
@@ -220,6 +232,8 @@ public final class CopyRepairer {
         return state == State.MISSING || state == State.OLDER;
     }
 
+    /// Whether to fetch the copy now: it needs a fetch, and none was tried, or the circumstances of the last one have
+    /// changed, or the pause after it is over.
     private boolean isDue(CopyReport report, List<NodeName> peers) {
         Attempt last = attempts.get(report.vm());
         return report.needsFetch()

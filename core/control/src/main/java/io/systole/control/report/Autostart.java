@@ -25,6 +25,7 @@ public record Autostart(String resource, NodeName host, String file) {
 
     /// Returns the command that disables the autostart, to be run on the host.
     public String command() {
+        // The file is named after the domain: `/etc/libvirt/qemu/autostart/web.xml` gives `web`.
         return tool().disableAutostart(file.replaceAll(".*/|\\.xml$", ""));
     }
 }

@@ -6,7 +6,11 @@ import java.util.Optional;
 
 /// The reports of Corosync, the fencer and the hosts' `systoled`: the state of a cluster that the CIB does not show.
 ///
-/// @param fenceHistory the latest first
+/// @param votes        Corosync's votes; empty if it has not reported them
+/// @param fenceHistory the past fencings, the latest first
+/// @param attributes the hosts' further reports, such as their load, still as text
+/// @param failures the tasks of `systoled` that are failing
+/// @param runCommand whether the command that drives a maintenance run is alive
 public record DaemonReports(
         Optional<Votes> votes,
         Reported<List<PastFencing>> fenceHistory,

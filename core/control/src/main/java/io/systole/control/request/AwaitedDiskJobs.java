@@ -18,6 +18,7 @@ record AwaitedDiskJobs(ChangePlan plan) {
                 .toList();
     }
 
+    /// Whether the impact includes a live migration of the job's VM away from the job's host.
     private static boolean leaves(VmFinding job, ImpactReport impact) {
         return impact.live().stream()
                 .anyMatch(it ->

@@ -42,17 +42,18 @@ import java.util.stream.Stream;
 /// @param impact  what moves and what is interrupted
 /// @param schedule the scheduler's decision for the changed CIB
 public record ChangePlan(Snapshot before, Element changed, Schedule schedule, ImpactReport impact) {
-    /// In order of severity.
+    /// The overall effect of the change, in order of severity.
     public enum Verdict {
         NOTHING,
         /// The change interrupts nothing.
         LIVE,
         OUTAGE,
+        /// A resource can't leave its host, or a VM in doubt holds up a drain.
         BLOCKED
     }
 
     public static ChangePlan of(Snapshot before, Request request) {
-        return of(before, request, Optional.empty(), false);
+        return of(before, request, /* reason= */ Optional.empty(), /* isForced= */ false);
     }
 
     /// @param reason   noted in the changed CIB
@@ -81,6 +82,9 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         ForcedMigrations.overriding(before.with(plan.changed()), defects));
     }
 
+    /// Schedules the changed CIB, as it will be when the running backups, block jobs and migrations have ended. The impact
+    /// is then corrected for what the scheduler does not know: that a stop was requested, and that `systoled` aborts
+    /// cancelled migrations.
     private static ChangePlan of(Snapshot before, Request request, Element changed) {
         Snapshot after = before.with(changed).afterRunningWork();
         Schedule schedule = after.schedule();
@@ -152,6 +156,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     /// Returns the reported defects of the target, such as a missing disk, that prevent a requested move.
     List<MigrationProblem> defectsOfMove(String resource, NodeName target) {
         List<String> parts = NameLookup.parts(changed, resource);
+        // Defects count only if the request has added its rule, and if they exist both now and
+        // after the running work.
         boolean applies =
                 MigrationRule.target(changed, resource).equals(Optional.of(target))
                         && !ForcedMigrations.obstacles(before, parts, List.of(target)).isEmpty();
@@ -185,6 +191,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// Returns the resources whose outage needs the operator's consent, except those that an earlier request interrupts anyway.
     public List<String> needingConsent(Request request) {
+        // `systole stop web` is itself consent to the outage of web, but not to that of its
+        // dependants.
         List<String> requested =
                 request.isConsent()
                         ? request.stopped().stream()
@@ -264,7 +272,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 .toList();
     }
 
-    /// Returns why the request is refused, if it is.
+    /// Returns the first reason to refuse the request: its own, a failed precheck, a loss of data, or a backup or block
+    /// job. `--force` overrides all but the request's own.
     ///
     /// @param isForced the operator overrides the prechecks
     public Optional<String> refusal(Request request, boolean isForced) {

@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
 
 /// The request of `systole depend`, which adds or removes an ordering between two resources. It also recognizes orderings that
 /// other tools have written.
+///
+/// @param resource the dependant, which starts after `on`
 public record Depend(String resource, String on, Variant variant) implements DependencyRequest {
     public enum Variant {
         /// A mandatory, symmetrical ordering.
@@ -92,7 +94,8 @@ public record Depend(String resource, String on, Variant variant) implements Dep
                         it.id().equals(id) && it.ofStarts().filter(this::isBetween).isEmpty());
     }
 
-    /// Returns whether the configuration is as requested already.
+    /// Returns whether the configuration is as requested already. Only a *binding* ordering counts: one with which
+    /// `resource` can't start without `on`.
     private boolean isMet(DependencyGraph graph) {
         List<Ordering> binding =
                 existingOrderings(graph).stream().filter(graph::isBinding).toList();

@@ -20,7 +20,7 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         implements Request {
 
     public DrainHosts(List<NodeName> hosts, Optional<String> reason) {
-        this(hosts, reason, false);
+        this(hosts, reason, /* isPartly= */ false);
     }
 
     @Override
@@ -45,7 +45,8 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         return "%s\nTo move the other VMs anyway: %s --partly".formatted(refusal, command());
     }
 
-    /// Replaces the reasons why resources stay, which the plan has shown, by the names of these resources.
+    /// Shortens the refusal for a reader who has just seen the plan. The plan has shown why resources stay, so the refusal
+    /// only names them.
     @Override
     public String besidePlan(ChangePlan plan, String refusal) {
         var stays = plan.impact().stays().stream().filter(it -> hosts.contains(it.node())).toList();

@@ -23,7 +23,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The request of `systole migrate`, which migrates a resource once. No constraint remains.
+/// The request of `systole migrate`, which migrates a resource once. It adds a temporary location rule for the target
+/// ([MigrationRule]), which is removed after the move, so that no constraint remains.
 public record MigrateResource(String resource, NodeName target) implements ResourceRequest {
     @Override
     public Element in(Element document, Instant now) {
@@ -33,6 +34,7 @@ public record MigrateResource(String resource, NodeName target) implements Resou
 
     @Override
     public Optional<String> objection(Element document) {
+        // `isThere` means active on the host. During a migration that is true of both ends.
         return MigrationRule.isThere(document, resource, target) && !isLeaving(document)
                 ? Optional.of(
                         resource
@@ -49,7 +51,7 @@ public record MigrateResource(String resource, NodeName target) implements Resou
     }
 
     /// Returns why the migration can't be live, and suggests a relocation if that would work.
-    private String notLive(ChangePlan plan, Outage outage) {
+    private String whyNotLive(ChangePlan plan, Outage outage) {
         String cause =
                 plan.schedule().explanation().why(outage.resource()).stream()
                         .flatMap(it -> Cause.reasons(it.causes()).stream())
@@ -61,7 +63,7 @@ public record MigrateResource(String resource, NodeName target) implements Resou
                         .orElse("%s can't migrate live: %s".formatted(resource, outage.because()));
         var relocation = new RelocateResource(resource, target);
         ChangePlan relocationPlan = ChangePlan.of(plan.before(), relocation);
-        if (relocationPlan.refusal(relocation, false).isPresent()) return cause + ".";
+        if (relocationPlan.refusal(relocation, /* isForced= */ false).isPresent()) return cause + ".";
         return "%s.\nTo move it with an outage of %s: %s"
                 .formatted(
                         cause,
@@ -100,7 +102,7 @@ public record MigrateResource(String resource, NodeName target) implements Resou
         List<String> parts = NameLookup.parts(plan.before().document(), resource);
         var impact = plan.impact();
         for (Outage outage : impact.outages())
-            if (parts.contains(outage.resource())) return Optional.of(notLive(plan, outage));
+            if (parts.contains(outage.resource())) return Optional.of(whyNotLive(plan, outage));
         boolean arrivesLive =
                 impact.live().stream()
                         .anyMatch(live ->
@@ -125,6 +127,8 @@ public record MigrateResource(String resource, NodeName target) implements Resou
                         .strip());
     }
 
+    /// Returns the progress. The request is under way for as long as its rule exists or the resource is not settled; after
+    /// that, the place of the resource shows whether it has succeeded.
     @Override
     public Progress progress(ClusterView view) {
         Optional<Progress> inDoubt = Progress.ofDoubt(view, resource);

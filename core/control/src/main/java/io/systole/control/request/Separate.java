@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
 /// The request of `systole separate`, which keeps resources on different hosts, or removes that rule. Each pair gets a colocation
 /// with a negative score: after `separate db web`, web gives way to db. The request also recognizes such colocations that other
 /// tools have written.
+///
+/// @param resources in the order of the command line; a later one gives way to an earlier one
 public record Separate(List<String> resources, Variant variant) implements DependencyRequest {
     /// The score for [Variant#IF_POSSIBLE]. It outweighs usual stickiness and preferences, but no pin.
     private static final Score PREFERENCE = new Score(-10_000);
@@ -69,11 +71,13 @@ public record Separate(List<String> resources, Variant variant) implements Depen
         return pairs;
     }
 
+    /// Removes the separations of another variant, unless other resources share them. Then adds a colocation for each pair
+    /// that is not yet separated as requested.
     @Override
     public Element in(Element document, Instant now) {
         var graph = DependencyRequest.graph(document);
         if (obstacle(graph).isPresent()) return document;
-        Set<String> shared = shared(graph);
+        Set<String> shared = sharedConstraintIds(graph);
         Set<String> replaced =
                 existingSeparations(graph).stream()
                         .filter(it -> variant(it) != variant && !shared.contains(it.id()))
@@ -114,7 +118,7 @@ public record Separate(List<String> resources, Variant variant) implements Depen
                 });
     }
 
-    private boolean isAmong(Colocation it) {
+    private boolean isBetweenOwnResources(Colocation it) {
         return resources.contains(it.resource()) && resources.contains(it.with());
     }
 
@@ -122,14 +126,14 @@ public record Separate(List<String> resources, Variant variant) implements Depen
     /// is never replaced by a separation by host.
     private List<Colocation> existingSeparations(DependencyGraph graph) {
         return graph.dependencies().separations().stream()
-                .filter(it -> isAmong(it) && (variant == Variant.NONE || graph.isOfHosts(it)))
+                .filter(it -> isBetweenOwnResources(it) && (variant == Variant.NONE || graph.isOfHosts(it)))
                 .toList();
     }
 
     /// Returns the ids of the colocations that apply to other pairs, too.
-    private Set<String> shared(DependencyGraph graph) {
+    private Set<String> sharedConstraintIds(DependencyGraph graph) {
         return graph.dependencies().colocations().stream()
-                .filter(it -> !isAmong(it) || !it.points().isNegative())
+                .filter(it -> !isBetweenOwnResources(it) || !it.points().isNegative())
                 .map(Colocation::id)
                 .collect(Collectors.toSet());
     }
@@ -141,7 +145,9 @@ public record Separate(List<String> resources, Variant variant) implements Depen
     /// Returns how the colocations separate a pair. The strictest of them decides.
     private static Variant variant(Pair pair, List<Colocation> colocations) {
         var variants = colocations.stream().filter(pair::isOf).map(Separate::variant).toList();
-        return Variant.of(variants.contains(Variant.ALWAYS), variants.isEmpty());
+        return Variant.of(
+                /* isAlways= */ variants.contains(Variant.ALWAYS),
+                /* isRemoved= */ variants.isEmpty());
     }
 
     @Override
@@ -153,9 +159,11 @@ public record Separate(List<String> resources, Variant variant) implements Depen
                 variant == Variant.NONE ? "There is no such rule." : "This rule exists already.");
     }
 
+    /// Returns an obstacle if a constraint that has to go also applies to other resources, or if other constraints force a
+    /// pair onto one host.
     @Override
     public Optional<String> obstacle(DependencyGraph graph) {
-        Set<String> shared = shared(graph);
+        Set<String> shared = sharedConstraintIds(graph);
         // A constraint that other pairs share can't be weakened or removed. For ALWAYS it can stay,
         // because a stricter one is added beside it.
         for (Colocation it : existingSeparations(graph))

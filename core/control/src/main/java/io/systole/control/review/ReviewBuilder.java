@@ -30,7 +30,7 @@ public final class ReviewBuilder {
         operations.start(first.document(), first.at());
         last = new PastPlan(first);
         addResources(first.document());
-        follow(first, false);
+        follow(first, /* isAfterGap= */ false);
     }
 
     /// @param isAfterGap whether inputs are known to be missing before this input
@@ -44,7 +44,7 @@ public final class ReviewBuilder {
     ///
     /// @param later a CIB from after the last input, which shows whether the last plan was carried out
     public Review end(Optional<SavedInput> later) {
-        later.ifPresent(it -> follow(it, false));
+        later.ifPresent(it -> follow(it, /* isAfterGap= */ false));
         var all = new ArrayList<>(ended);
         trackers.values()
                 .forEach(tracker ->
@@ -60,6 +60,8 @@ public final class ReviewBuilder {
         return new Review(from, last.input().at(), decisions, resources, all);
     }
 
+    /// Passes the input, with the operations that are new in it, to the tracker of each resource. A tracker has an *open*
+    /// interruption while its resource is down, and adds it to `ended` when the resource is back.
     private void follow(SavedInput input, boolean isAfterGap) {
         if (!CibValues.hasSameConfiguration(last.input().document(), input.document()))
             addResources(input.document());
@@ -84,6 +86,8 @@ public final class ReviewBuilder {
         last = last.followedBy(input, histories, down);
     }
 
+    /// Adds a tracker for each new primitive that is not cloned. Only the configuration is needed, so the status is not
+    /// parsed.
     private void addResources(Element document) {
         for (String resource :
                 CibReader.fromTree(CibValues.withStatus(document, Element.of("status")))

@@ -22,7 +22,8 @@ public final class MixedSchedulers {
                 joined.stream()
                         .filter(it -> !cluster.reports().prechecks().schedulers().contains(it))
                         .toList();
-        // Without any report this is a saved or simulated cluster.
+        // If no host at all reports Systole's scheduler, this is a saved or simulated cluster,
+        // which has no reports.
         if (stock.isEmpty() || stock.size() == joined.size()) return Optional.empty();
         return Optional.of(
                 Protection.of(

@@ -10,9 +10,10 @@ import java.util.Optional;
 /// The description of a VM that `systole add` adds to the cluster. [VmResources] builds its resource.
 ///
 /// @param file       where the hosts have its definition
-/// @param host       where its guest runs already
+/// @param host       the host on which its guest already runs, if any
 /// @param storage    the resources that provide its disks or its definition
-/// @param parameters of its agent, beside the usual ones
+/// @param parameters further parameters of its resource agent
+/// @param notes      the version of its definition, and the hosts that lack a copy, to be recorded in the CIB
 public record NewVm(
         String id,
         Definition definition,

@@ -37,6 +37,8 @@ public final class PendingChanges {
                 .filter(it -> new UnfinishedMigrations(view.snapshot()).endangers(it).isEmpty());
     }
 
+    /// Returns the first change that is due. Each source returns the changed CIB, or empty if it has nothing to do.
+    /// `ClusterView.allowsChange` is false while a change would end a transition that should finish.
     private static Optional<Element> next(ClusterView view) {
         return FailedCheckNotes.due(view.snapshot())
                 .or(() -> Restart.due(view))
@@ -62,6 +64,7 @@ public final class PendingChanges {
             // change does no harm: the failure has already ended the transition.
             if (hasFailed(view, resource, target))
                 return Optional.of(TemporaryRule.removed(document, resource));
+            // `movableOn` lists the resources that are active on the host.
             boolean hasArrived =
                     Drain.movableOn(document, target).contains(resource)
                             && view.uncertainVms(resource).isEmpty();
@@ -77,6 +80,7 @@ public final class PendingChanges {
         return Optional.empty();
     }
 
+    /// Whether the target reports a defect, such as a missing disk, that makes the move impossible.
     private static boolean isUnfit(ClusterView view, String resource, NodeName target) {
         List<String> parts = ResourceSettings.primitives(view.document(), resource);
         return !ForcedMigrations.obstacles(view.snapshot(), parts, List.of(target)).isEmpty();

@@ -39,6 +39,7 @@ public final class RestartInPlace {
         Set<String> single = stopping.cib().resources().unclonedPrimitives();
         Element changed = without(stopping.document(), resource::equals);
         for (Outage it : stopping.schedule().impact().outages()) {
+            // Skip clone instances, and outages whose root cause is not the restarted resource.
             if (!single.contains(it.resource())
                     || !parts.contains(InstanceName.base(it.root().resource()))) continue;
             Element rule =
@@ -72,6 +73,7 @@ public final class RestartInPlace {
         return without(document, _ -> true);
     }
 
+    /// Returns the CIB without the rules of one restart that is over, if a change would disturb no running operation.
     static Optional<Element> due(ClusterView view) {
         return rules(view.document(), _ -> true).stream()
                 .flatMap(rule -> restarted(rule).stream())

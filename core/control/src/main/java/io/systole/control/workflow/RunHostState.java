@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /// The node attribute with a host's progress in a maintenance run: `2:working failed boot=4f9c ran=web,db`. Earlier versions of
 /// Systole ignore the words that they don't know, and drop them at the host's next step.
 ///
-/// @param position in the run; 0 for a host outside of it
-/// @param words    each `NAME` or `NAME=VALUE`
+/// @param position the host's place in the sequence of the run; 0 for a host outside of it
+/// @param words    the remarks after the state, each `NAME` or `NAME=VALUE`, such as `failed` and `boot=4f9c`
 /// @param ran      the resources that ran on the host when the run began
 record RunHostState(int position, State state, List<String> words, List<String> ran) {
     private static final String ATTRIBUTE = "systole-run";

@@ -27,10 +27,10 @@ public final class TemporaryEntries {
                         .map(Element::id)
                         .collect(Collectors.toSet());
         return ConfigurationDifference.between(
-                without(before, reasonIds), without(after, reasonIds), disclosure);
+                withoutTemporaryEntries(before, reasonIds), withoutTemporaryEntries(after, reasonIds), disclosure);
     }
 
-    private static Element without(Element document, Set<String> keptIds) {
+    private static Element withoutTemporaryEntries(Element document, Set<String> keptIds) {
         Element plain = RestartInPlace.withoutAny(document);
         for (String resource : TemporaryRule.resources(document))
             plain = TemporaryRule.removed(plain, resource);

@@ -42,6 +42,7 @@ public sealed interface LeftoverRemoval {
                         .filter(it -> it.resource().equals(copy.resource()))
                         .filter(it -> cluster.isOnline(it.host()))
                         .toList();
+        // A domain "is sent" while an `xl` on its host is migrating or saving it.
         if (cluster.isMigrating(copy.resource())
                 || copy.domain().isSent()
                 || related.stream().anyMatch(it -> it.domain().isSent()))

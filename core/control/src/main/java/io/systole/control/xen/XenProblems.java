@@ -11,6 +11,9 @@ import java.util.Optional;
 
 /// Turns the hosts' Xen reports into messages about leftover domains and suspended or paused guests, each with a command to fix
 /// it.
+///
+/// A *copy* is the temporary second domain that `xl` makes for a migration. A domain *is sent* while an `xl` on its host is
+/// migrating or saving it, which is no problem.
 public final class XenProblems {
     private XenProblems() {}
 

@@ -29,10 +29,15 @@ import java.util.Optional;
 /// | an ordinary monitor | the monitors are repeated, unless three alarms came shortly before |
 /// | a repetition that timed out | the monitors are repeated again, `monitor-retries` times in all |
 /// | a repetition that did not time out | the resource has failed |
+///
+/// An alarm passes through the [Stage]s over several transitions. It is `OPEN` while the monitors are repeated, and
+/// `REFUTED` when all have succeeded. Once the failure is cleared it is `RECENT` for a quiet time, in which a further alarm
+/// continues the series. It is then `EXPIRED` until the count of alarms is reset, and at last `PAST`.
 public final class UnconfirmedFailureReader {
 
     private static final int RETRIES_OF_A_VM = 3;
-    private static final MonitorRetry NO_NOTE = new MonitorRetry(0, 0, 0);
+    private static final MonitorRetry NO_NOTE =
+            new MonitorRetry(/* alarms= */ 0, /* question= */ 0, /* failures= */ 0);
 
     private final InventoryBuilder inventory;
     private final Primitive resource;
@@ -97,6 +102,8 @@ public final class UnconfirmedFailureReader {
         return Math.clamp(wanted, 0, MonitorRetry.MAX_RETRIES);
     }
 
+    /// Whether the operation is a recurring monitor for the role that the resource has now, promoted or not. The exit code
+    /// that the latest monitor expected shows that role.
     private boolean monitorsPresentRole(OperationDefinition operation) {
         Role role = operation.attribute("role").map(Role::parse).orElse(Role.UNKNOWN);
         return operation.task().equals(Task.MONITOR)
@@ -121,6 +128,7 @@ public final class UnconfirmedFailureReader {
                 || (number(attribute("last-failure", monitor)) > 0 && hasRaisedAlarm(monitor));
     }
 
+    /// Finds the stage of the alarm. A failure is *refuted* once each of the monitors has succeeded after it.
     private Optional<UnconfirmedFailure> read() {
         if (monitors.isEmpty() || !history.failures().stream().allMatch(this::mayWait))
             return Optional.empty();
@@ -137,7 +145,7 @@ public final class UnconfirmedFailureReader {
                 OperationOptions.of(
                         inventory, resource, Task.MONITOR, failure.interval(), Optional.of(node));
         return monitors.contains(failure.interval())
-                && switch (options.onFail(true)) {
+                && switch (options.onFail(/* managed= */ true)) {
                     case FENCE, IGNORE, RESET_REMOTE -> false;
                     case RESTART, RESTART_CONTAINER, DEMOTE, BAN, BLOCK, STOP, STANDBY -> true;
                 };
@@ -170,21 +178,23 @@ public final class UnconfirmedFailureReader {
         // Without a note the monitors have recovered before they could be repeated.
         if (notes.isEmpty())
             return history.lastFailure()
-                    .flatMap(_ -> unconfirmedFailure(Stage.REFUTED, last, 1, 0));
+                    .flatMap(_ -> unconfirmedFailure(Stage.REFUTED, last, /* alarms= */ 1, /* retry= */ 0));
         int alarms = notes.stream().mapToInt(MonitorRetry::alarms).max().orElseThrow();
         // A retry has succeeded. After the clearing, the monitors run with a note that has only the
         // count of alarms, until the quiet time ends.
         if (notes.stream().anyMatch(it -> it.question() > 0))
-            return unconfirmedFailure(Stage.REFUTED, last, alarms, 0);
-        if (alarms == 0) return unconfirmedFailure(Stage.PAST, last, 0, 0);
+            return unconfirmedFailure(Stage.REFUTED, last, alarms, /* retry= */ 0);
+        if (alarms == 0) return unconfirmedFailure(Stage.PAST, last, /* alarms= */ 0, /* retry= */ 0);
+        // The quiet time lasts for at least three runs of the slowest monitor.
         long slowest = monitors.stream().mapToLong(Interval::roundedSeconds).max().orElseThrow();
         Instant end =
                 timeOf(last)
                         .plusSeconds(
                                 Math.max(UnconfirmedFailure.QUIET_TIME.toSeconds(), 3 * slowest));
-        if (!inventory.now().isBefore(end)) return unconfirmedFailure(Stage.EXPIRED, last, 0, 0);
+        if (!inventory.now().isBefore(end)) return unconfirmedFailure(Stage.EXPIRED, last, /* alarms= */ 0, /* retry= */ 0);
+        // Asks for another decision when the quiet time ends.
         inventory.ruleChanges().at(end);
-        return unconfirmedFailure(Stage.RECENT, last, alarms, 0);
+        return unconfirmedFailure(Stage.RECENT, last, alarms, /* retry= */ 0);
     }
 
     /// Creates the result, with the note that each monitor gets when it is started next.
@@ -219,8 +229,11 @@ public final class UnconfirmedFailureReader {
         return Math.clamp(count, 0, noted);
     }
 
-    /// Whether this monitor has raised the alarm. Its `last-failure` attribute decides, for two reasons: the fail count may lag
-    /// behind the history, and in the history another monitor's failure may have replaced this monitor's.
+    /// Whether this monitor has raised the alarm. Its `last-failure` attribute decides, for two reasons: the fail count may
+    /// lag behind the history, and in the history another monitor's failure may have replaced this monitor's.
+    ///
+    /// The answer is yes if the attribute is not written yet, is newer than a result of the monitor, or has the time of its
+    /// failure.
     private boolean hasRaisedAlarm(Interval monitor) {
         long lastFailureTime = number(attribute("last-failure", monitor));
         return lastFailureTime == 0

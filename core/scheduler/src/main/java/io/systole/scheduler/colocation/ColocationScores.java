@@ -34,13 +34,13 @@ public final class ColocationScores {
         this.matchingInstances = new MatchingInstances(placements, places);
     }
 
-    /// The dependent's new values.
+    /// The dependent's values after the colocation is applied.
     ///
-    /// @param scores its new scores
-    /// @param priority its new priority
-    /// @param gained what the colocation adds to the priority for promotion
-    /// @param unplaceable no matching instance exists for a mandatory colocation: the dependent gets no node, even if
-    ///      it had one
+    /// @param scores its scores for the nodes
+    /// @param priority its priority for promotion, including `gained`
+    /// @param gained what this colocation has added to that priority
+    /// @param unplaceable no matching instance exists for a mandatory colocation: the dependent gets no node, even if it
+    ///     had one
     public record Effect(NodeScores scores, int priority, int gained, boolean unplaceable) {}
 
     public Effect apply(Colocation colocation, Primitive dependent) {
@@ -86,6 +86,9 @@ public final class ColocationScores {
             };
         }
 
+        /// Applies the colocation with a single primary. [ColocationEffect] says what it can still decide at this point of
+        /// the placement: the dependent's node, its role, or nothing.
+        ///
         /// @param primary a primitive, or a collective that is treated like a primitive without a node
         Score towardsOne(Resource primary) {
             Optional<Node> where =
@@ -138,6 +141,8 @@ public final class ColocationScores {
             return towardsEach(placements.children(clone));
         }
 
+        /// Whether the dependent is an instance that is paired with one instance of the clone. That needs `interleave`, and
+        /// the same number of instances per node on both sides.
         private boolean isInterleavedWith(Clone clone) {
             return switch (colocation.dependent()) {
                 case Clone own ->
@@ -165,6 +170,8 @@ public final class ColocationScores {
             return nodes;
         }
 
+        /// Applies the first rule that fits: a clone or bundle is paired with a container, a score other than INFINITY is
+        /// applied for each container, and INFINITY allows any host with a usable replica.
         private Score towardsBundle(Bundle bundle) {
             if (placements.isUnassigned(bundle)) return Score.ZERO;
             if (colocation.dependent() instanceof Clone || colocation.dependent() instanceof Bundle)
@@ -192,7 +199,8 @@ public final class ColocationScores {
                             .isPresent();
         }
 
-        /// The primary has a node: attracts the dependent to it, or keeps it away.
+        /// Applies the colocation with a primary that has the node `home`. INFINITY bans the dependent from all other
+        /// places. Any other score is added in the primary's place.
         private void addOrBan(Resource primary, Node home) {
             var changed = scores.copy();
             for (Node node : changed.nodes()) {
@@ -206,7 +214,8 @@ public final class ColocationScores {
             adoptIfFeasible(changed);
         }
 
-        /// The primary has no node: every node loses the score of the colocation.
+        /// Applies the colocation with a primary that has no node: every node loses the score, so that INFINITY stops the
+        /// dependent. A negative colocation is met anyway.
         private void subtractFromAll() {
             if (score.isNegative()) return;
             var changed = scores.copy();
@@ -273,6 +282,8 @@ public final class ColocationScores {
             boolean bothPromoted =
                     colocation.dependentRole() == Role.PROMOTED
                             && colocation.primaryRole() == Role.PROMOTED;
+            // A colocation of two promoted roles restricts only the promotion, and not where the
+            // instances run.
             if (!score.isInfinity() || bothPromoted) return;
             for (Node node : scores.nodes()) {
                 Score there = homes.get(node);

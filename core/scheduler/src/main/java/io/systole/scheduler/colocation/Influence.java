@@ -24,7 +24,8 @@ public final class Influence {
     /// @param primary the instance of the primary in question
     public boolean affectsPrimary(Colocation colocation, Resource primary) {
         if (!colocation.influence() && placements.isActive(primary)) return false;
-        // A held dependent stays where it is, so the instances on other nodes need not make way.
+        // A dependent with a hold (`keepsRole`) stays where it is, so the instances on other nodes
+        // need not make way for it.
         if (primary.top() instanceof Clone && placements.keepsRole(colocation.dependent()))
             return false;
         return !isBundleConnection(colocation.dependent())

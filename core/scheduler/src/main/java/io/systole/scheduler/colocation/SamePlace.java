@@ -41,6 +41,7 @@ public final class SamePlace {
         return first.get().equalsIgnoreCase(second.get());
     }
 
+    /// Returns the value of the attribute that counts for this resource on this node.
     Optional<String> value(Resource resource, Node node, String attribute) {
         if (!node.isGuest() || !usesHostAttributes(resource, node))
             return node.attribute(attribute);

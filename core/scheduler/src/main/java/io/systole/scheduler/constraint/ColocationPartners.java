@@ -106,20 +106,20 @@ public final class ColocationPartners {
         }
 
         List<Colocation> collect() {
-            from(subject);
+            collectFrom(subject);
             return found;
         }
 
-        private void from(Resource resource) {
+        private void collectFrom(Resource resource) {
             switch (resource) {
                 case Primitive primitive -> {
                     addAsPacemaker(own(primitive));
-                    primitive.parent().ifPresent(this::from);
+                    primitive.parent().ifPresent(this::collectFrom);
                 }
                 case Group group -> fromGroup(group);
                 case Clone clone -> {
                     addAsPacemaker(own(clone));
-                    clone.parent().ifPresent(this::from);
+                    clone.parent().ifPresent(this::collectFrom);
                 }
                 case Bundle bundle -> {
                     if (actsForBundle(bundle)) addAsPacemaker(own(bundle));
@@ -127,12 +127,13 @@ public final class ColocationPartners {
             }
         }
 
+        /// Adds the group's colocations if the subject is the group, or the member that represents it.
         private void fromGroup(Group group) {
             if (group.children().isEmpty()) return;
             Resource representative = side == Side.DEPENDENT ? group.first() : group.last();
             if (subject == group || subject == representative) {
                 addAsPacemaker(own(group));
-                group.parent().ifPresent(this::from);
+                group.parent().ifPresent(this::collectFrom);
                 if (group.isCollocated()) fromOtherMembers(group);
             } else if (side == Side.DEPENDENT) {
                 afterUnmanagedMember(group);
@@ -169,11 +170,11 @@ public final class ColocationPartners {
             for (Bundle.Replica replica : bundle.replicas())
                 if (replica.container() == subject) return true;
             return bundle.isPromotable()
-                    && bundle.inner().filter(inner -> isIn(inner)).isPresent()
+                    && bundle.inner().filter(inner -> containsSubject(inner)).isPresent()
                     && progress.representsBundle(subject);
         }
 
-        private boolean isIn(Collective inner) {
+        private boolean containsSubject(Collective inner) {
             return inner.includes(subject);
         }
 

@@ -26,6 +26,7 @@ final class TicketReader {
     private final ConstraintTargets targets;
     private final Map<String, TicketState> tickets = new HashMap<>();
 
+    /// The results: the bans and freezes of resources, and below them the nodes to fence.
     final List<TicketEffect> effects = new ArrayList<>();
     final List<RecoveryNeed.FencingWanted> demands = new ArrayList<>();
 
@@ -53,6 +54,8 @@ final class TicketReader {
         FREEZE
     }
 
+    /// Reads one constraint, which names its resources in sets or in the attribute `rsc`. An unknown resource in a set ends
+    /// the reading of the constraint.
     void read(TicketDefinition definition) {
         var ticket = definition.attribute("ticket");
         if (ticket.isEmpty()) return;
@@ -72,13 +75,17 @@ final class TicketReader {
         definition
                 .attribute("rsc")
                 .ifPresent(id -> {
-                    for (String member : targets.setOf(id, Map.of()).members())
+                    for (String member : targets.setOf(id, /* attributes= */ Map.of()).members())
                         targets.find(member)
                                 .ifPresent(resource ->
                                         apply(definition, ticket.get(), resource, role));
                 });
     }
 
+    /// Applies the constraint to one resource.
+    ///
+    /// @param wanted the role that needs the ticket: `UNKNOWN` for any role; empty if it is invalid, and the constraint is
+    ///     ignored
     private void apply(
             TicketDefinition definition, String ticket, Resource resource, Optional<Role> wanted) {
         if (wanted.isEmpty()) return;
@@ -136,7 +143,7 @@ final class TicketReader {
                 for (Node node : activity.active())
                     demands.add(
                             new RecoveryNeed.FencingWanted(
-                                    node, FencingReason.OfNode.TICKET_LOST, false));
+                                    node, FencingReason.OfNode.TICKET_LOST, /* considerPriorityDelay= */ false));
             }
             case FREEZE -> {
                 if (concerned) effects.add(new TicketEffect.Freeze(primitive, ticket));

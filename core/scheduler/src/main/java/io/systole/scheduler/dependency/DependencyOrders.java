@@ -71,18 +71,25 @@ final class DependencyOrders {
     private void add(Ordering.Pair pair) {
         Event first = pair.first();
         Event then = pair.then();
+        // With `on-move=keep` the ordering only sets a sequence while the dependency moves.
         var weakened = keptDuringMove.flags(pair);
         if (weakened.isPresent()) {
             orders.add(first, then, weakened.get());
         } else if (isBundled(first.resource()) || isBundled(then.resource())) {
             addForBundle(pair);
         } else if (pair.force() == Force.LEAVE_BEFORE_COME) {
+            // Two resources that must not share a node: each part of one leaves before a part of
+            // the other starts there.
             for (Event leaving : first.parts())
                 for (Event coming : then.parts())
                     orders.add(leaving, coming, ConstraintOrders.flags(pair.force(), first.task()));
         } else if (first.comesUp() && then.comesUp()) {
+            // `dependants` splits the event of a running group or clone into one per primitive.
             for (Event dependant : orders.dependants(then)) arrivals.add(pair, first, dependant);
         } else if (first.goesDown() && then.goesDown() && pair.force() != Force.MANDATORY) {
+            // This is usually the inverse of an ordering of starts. `MANDATORY` marks the forward
+            // direction, so such an ordering was configured between stops, and keeps its usual
+            // meaning.
             for (Event dependant : orders.dependants(first)) departures.add(pair, dependant, then);
         } else {
             orders.add(first, then, ConstraintOrders.flags(pair.force(), first.task()));
@@ -95,6 +102,7 @@ final class DependencyOrders {
         Event first = pair.first();
         Event then = pair.then();
         OrderFlags flags = ConstraintOrders.flags(pair.force(), first.task());
+        // An order after a bundle with notifications would wait only for the beginning of its task.
         if (first.resource() instanceof Bundle && first.resource().options().notifies())
             orders.awaitEnd(first, then);
         if (first.comesUp() && then.comesUp() && !isBundled(then.resource())) {
@@ -111,6 +119,8 @@ final class DependencyOrders {
                     continue;
                 }
                 for (Event event : reliedOn) orders.add(dependant, event, flags);
+                // The replicas on the node that a migrating dependant leaves stop after it has
+                // left.
                 for (Primitive part : replicas.leftBy(then, dependant))
                     orders.add(
                             dependant,

@@ -20,6 +20,7 @@ import java.util.Optional;
 record KeptDuringMove(Situation situation, Constraints constraints, Assignment assignment) {
     /// Returns the weakened flags if the dependant keeps running, or empty if the ordering holds in full.
     Optional<OrderFlags> flags(Ordering.Pair pair) {
+        // The inverse of an ordering is about stops, so there the dependant comes first.
         boolean inverse =
                 pair.force() == Ordering.Force.MANDATORY_INVERSE
                         || pair.force() == Ordering.Force.RESTARTING_INVERSE;
@@ -29,6 +30,8 @@ record KeptDuringMove(Situation situation, Constraints constraints, Assignment a
                         && keepsRunning(pair.first().resource())
                         && keepsRunning(pair.then().resource());
         if (!applies) return Optional.empty();
+        // `PLAIN` only sets a sequence. The inverse does not apply to a dependant that migrates
+        // live. The remaining kinds interrupt nothing, and so need no weakening.
         return switch (pair.force()) {
             case MANDATORY, ONE_WAY, RESTARTING -> Optional.of(OrderFlags.of(OrderFlag.PLAIN));
             case MANDATORY_INVERSE, RESTARTING_INVERSE ->

@@ -54,22 +54,25 @@ public final class KeptChanges {
             HistoryEntry entry = entries.get(at);
             if (at >= answerIndex) found.addAll(compare.apply(entry));
             else if (entry.interval().isRecurring())
-                found.addAll(renewed(resource, node, entry, compare.apply(entry)));
+                found.addAll(withMonitorRestart(resource, node, entry, compare.apply(entry)));
         }
+        // A change that no monitor has tested yet would cause a restart, so the first change
+        // monitor is due instead.
         if (!found.isEmpty() && found.stream().anyMatch(KeptChanges::isRestart))
-            // The recurring monitors keep the old parameters until the result arrives.
-            return mayKeep(resource) ? List.of(monitorOrReplace(resource, node, 1)) : found;
+            // The other differences are dropped: the recurring monitors keep the old parameters
+            // until the result arrives.
+            return mayKeep(resource) ? List.of(monitorOrReplace(resource, node, /* attempt= */ 1)) : found;
         if (answerIndex < 0) {
             if (hasOnlyFailedConfirmation(resource, history))
                 found.add(
                         new Difference.ClearFailures(
-                                resource, node, "the new guest has started", Optional.empty()));
+                                resource, node, "the new guest has started", /* afterFencingOf= */ Optional.empty()));
             return found;
         }
         HistoryEntry answer = entries.get(answerIndex);
         int attempt = ChangeMonitor.attemptOf(answer);
-        // The change is accepted. A reminder only passes the parameters to the host, and can't
-        // reject them.
+        // The change is accepted if the answer has found the resource, or is a *reminder*: a
+        // monitor that only passes the parameters to the host, and whose result decides nothing.
         if (attempt == ChangeMonitor.REMINDER || ChangeMonitor.confirms(answer)) {
             found.addAll(endOfConfirmation(resource, history));
             return found;
@@ -77,8 +80,9 @@ public final class KeptChanges {
         if (answer.isPending()) return List.of(monitorOrReplace(resource, node, attempt));
         if (answer.status() == ExecutionStatus.TIMED_OUT.code())
             return List.of(monitorOrReplace(resource, node, attempt + 1));
-        // The change monitor has not found the resource. If the confirmation has found it since
-        // (WITHDRAWN), the change monitor is repeated.
+        // The change monitor has not found the resource. `doubt` is present if that result is
+        // inconclusive; otherwise the resource is replaced. If the confirmation has found the
+        // resource since (WITHDRAWN), the change monitor is repeated.
         return List.of(
                 situation
                         .of(resource)
@@ -109,6 +113,7 @@ public final class KeptChanges {
                 history.record().entries().stream()
                         .filter(InconclusiveChange::isConfirmation)
                         .toList();
+        // A monitor whose first run has failed has no regular entry, only that of its failure.
         boolean hasOnlyFailed = entries.stream().allMatch(HistoryEntry::isLastFailure);
         var steps = new ArrayList<Difference>(0);
         for (HistoryEntry entry : HistoryOrder.sorted(entries).reversed()) {
@@ -117,7 +122,7 @@ public final class KeptChanges {
             if (entry.isLastFailure())
                 steps.add(
                         new Difference.ClearFailures(
-                                resource, history.node(), reason, Optional.empty()));
+                                resource, history.node(), reason, /* afterFencingOf= */ Optional.empty()));
         }
         return steps;
     }
@@ -135,7 +140,7 @@ public final class KeptChanges {
 
     /// Restarts a recurring monitor that is older than the change monitor. Its entry keeps its place in the history, before the
     /// change monitor's result, so a later failure would go unnoticed.
-    private static List<Difference> renewed(
+    private static List<Difference> withMonitorRestart(
             Primitive resource, Node node, HistoryEntry monitor, List<Difference> found) {
         return found.isEmpty() && !monitor.isLastFailure()
                 ? List.of(

@@ -58,31 +58,33 @@ public record Cause(Reason reason, List<Cause> because) {
             int depth,
             Function<Reason, String> wording,
             Map<String, Line> lines) {
-        var merged = new LinkedHashMap<String, List<Cause>>();
-        var links =
+        var causesBySentence = new LinkedHashMap<String, List<Cause>>();
+        var linkSentences =
                 causes.stream().filter(Cause::isLink).map(it -> wording.apply(it.reason)).toList();
+        // Collects the distinct sentences of this level in `causesBySentence`, each with the causes beneath
+        // it.
         for (Cause cause : withoutMootScores(causes))
             for (Cause part : cause.onlyRepeatsScore() ? cause.because : List.of(cause)) {
                 List<NodeName> banned = part.nodesWithSameBan(causes);
                 // One constraint that bans several nodes is explained once, for the first of them.
                 if (part.reason instanceof Reason.Banned ban && banned.size() > 1)
-                    merged.putIfAbsent(
+                    causesBySentence.putIfAbsent(
                             ReasonText.banned(ban, NameList.or(banned)),
                             new ArrayList<>(part.because));
                 else
-                    merged.computeIfAbsent(wording.apply(part.reason), _ -> new ArrayList<>())
+                    causesBySentence.computeIfAbsent(wording.apply(part.reason), _ -> new ArrayList<>())
                             .addAll(part.because);
             }
-        merged.forEach((sentence, beneath) -> {
+        causesBySentence.forEach((sentence, beneath) -> {
             boolean isNew =
-                    lines.putIfAbsent(sentence, new Line(depth, sentence, links.contains(sentence)))
+                    lines.putIfAbsent(sentence, new Line(depth, sentence, linkSentences.contains(sentence)))
                             == null;
             collect(beneath, isNew ? depth + 1 : depth, wording, lines);
         });
     }
 
-    /// Drops an `Outweighed` cause if an earlier cause already excludes the node. It is kept if the other node's score is
-    /// INFINITY, which no request can outweigh.
+    /// Drops a cause that says that another node has a higher score (`Outweighed`), if an earlier cause already rules out
+    /// the node. Such a cause is kept if the other node's score is INFINITY, which no request can outweigh.
     private static List<Cause> withoutMootScores(List<Cause> causes) {
         return causes.stream()
                 .filter(cause ->
@@ -95,7 +97,8 @@ public record Cause(Reason reason, List<Cause> because) {
                 .toList();
     }
 
-    /// Whether this cause only leads to its own causes, so that an outline drops it first.
+    /// Whether this cause only leads to its own causes, so that an outline drops it first. Such causes are an outcome that
+    /// a hold prevents (`Spared`), the rule of a constraint, and the statement that a resource is kept stopped.
     private boolean isLink() {
         return !because.isEmpty()
                 && (reason instanceof Reason.Spared

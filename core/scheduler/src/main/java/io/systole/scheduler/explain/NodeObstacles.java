@@ -20,7 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Explains from the scores what keeps a resource off a node: bans, colocations and preferences. A part of [CauseSearch].
+/// Explains from the scores what keeps a resource off a node: bans, colocations and preferences.
+///
+/// This is a part of [CauseSearch], and calls back into it when the cause lies in another resource or in the node.
+/// [OwnCauses] has the causes that hold on every node, and [LocationOrigins] traces points to the rules and attributes
+/// behind them. `asLeaf` makes a [Cause] of a reason that has no further causes.
 final class NodeObstacles {
     private final CauseSearch search;
     private final DecidedPlan decided;
@@ -62,14 +66,16 @@ final class NodeObstacles {
     /// Returns all obstacles that would have to be removed for the resource to run on the node.
     List<Cause> of(Primitive primitive, Node node) {
         var found = new ArrayList<>(own.of(primitive));
+        // Scores decide nothing for a resource that is unmanaged, in doubt or removed.
         if (decided.isLeftAlone(primitive) || primitive.isRemoved()) return found;
         // In the explanation of another resource, it is enough to say that this one is disabled.
         if (search.isNested() && primitive.targetRole() == Role.STOPPED) return found;
+        // Why the node can't run any resource, such as a standby.
         found.addAll(search.unfit(node));
         var unfit = decided.situation.of(primitive).unfit();
-        // A defect that the host has reported is named if it has kept the resource away. It is also
-        // named if the node's score is negative: after a failed start, the defect is the likely
-        // cause.
+        // A defect that the host has reported is named if it has kept the resource away: migrations
+        // to the host are excluded, or the resource got another node. It is also named if the
+        // node's score is negative: after a failed start, the defect is the likely cause.
         if (unfit.include(node)
                 && (unfit.areExcluded()
                         || assignment.node(primitive).isPresent()
@@ -85,6 +91,7 @@ final class NodeObstacles {
             return found.isEmpty() ? search.kept(primitive) : found;
         var bans = bans(primitive, node);
         found.addAll(bans);
+        // The state of a migration may decide the node, and then the scores are not compared.
         List<Cause> required = search.required(primitive);
         if (!required.isEmpty()) {
             if (found.isEmpty()) found.addAll(required);
@@ -94,8 +101,10 @@ final class NodeObstacles {
                                 primitive, it -> it.target() == node && !it.hasMigratedSince()));
             return found;
         }
+        // Scores are not worth comparing if the resource has to follow a partner to another node.
         if (bans.stream().noneMatch(it -> it.reason() instanceof Reason.PartnerElsewhere))
-            compare(primitive, node, !found.isEmpty()).ifPresent(found::add);
+            compare(primitive, node, /* hasOtherObstacle= */ !found.isEmpty()).ifPresent(found::add);
+        // If the scores explain nothing, a mandatory colocation may.
         if (found.isEmpty())
             for (Colocation colocation : decided.index.primaries(primitive))
                 if (colocation.score().isMandatory())
@@ -121,7 +130,8 @@ final class NodeObstacles {
         return found;
     }
 
-    /// Returns what made the score negative. On a node that can't run anything, bans that come from other resources are omitted.
+    /// Returns what made the score negative. If it is −INFINITY, only the parts of −INFINITY count. On a node that can't
+    /// run anything, bans that come from other resources are omitted.
     List<Cause> bans(Resource resource, Node node) {
         var scores = assignment.scores(resource);
         if (!assignment.initialNodes(resource).contains(node))
@@ -171,6 +181,8 @@ final class NodeObstacles {
         };
     }
 
+    /// Explains a ban that comes from `resource-discovery=exclusive`, which confines a resource to the nodes that its
+    /// locations name.
     private List<Cause> confined(Resource resource, Node node) {
         List<Cause> exclusive = origins.exclusive(resource);
         return exclusive.isEmpty()
@@ -178,6 +190,8 @@ final class NodeObstacles {
                 : exclusive;
     }
 
+    /// Explains why the resource never had a score for the node: the node is of the wrong kind, or the cluster is
+    /// asymmetric and no location names the node.
     private Cause notConsidered(Resource resource, Node node) {
         if (node.isInsideBundle() || decided.inventory.options().symmetric())
             return new Reason.NoNodeForIt(resource.plainName(), node.name(), node.isInsideBundle())
@@ -205,7 +219,7 @@ final class NodeObstacles {
                         : stopsOnDrain ? OwnCauses.setting(resource, "on-drain") : List.of();
         return why.isEmpty()
                 ? why
-                : List.of(new Reason.Disabled(resource.plainName(), false).causedBy(why));
+                : List.of(new Reason.Disabled(resource.plainName(), /* requested= */ false).causedBy(why));
     }
 
     private List<Cause> tooManyFailures(String id, Node node) {
@@ -263,7 +277,7 @@ final class NodeObstacles {
                 found.add(banned.causedBy(new RoomCauses(decided).newcomers(resource, node)));
             if (ban.reason() instanceof BanReason.Shutdown)
                 found.add(
-                        new Reason.NotLive(resource.plainName(), ban.reason().describe(), false)
+                        new Reason.NotLive(resource.plainName(), ban.reason().describe(), /* unset= */ false)
                                 .asLeaf());
             ban.reason().relatedResource().map(search::kept).ifPresent(found::addAll);
         }
@@ -275,6 +289,7 @@ final class NodeObstacles {
     /// Explains a ban that comes from a colocation. A partner that the search has come from is skipped, because the
     /// explanation would be circular.
     private List<Cause> colocationCauses(Resource resource, Node node, Reason.Banned banned) {
+        // The source of the score part is the id of the colocation.
         String id = banned.by().by();
         boolean isDependent = banned.by().kind() == ScorePart.Kind.COLOCATION;
         var found = new ArrayList<Cause>();
@@ -300,6 +315,7 @@ final class NodeObstacles {
         Resource partner = colocation.primary();
         String name = resource.plainName();
         String other = partner.plainName();
+        // Only the roles promoted and unpromoted restrict which instances count.
         var role = Optional.of(colocation.primaryRole()).filter(it -> it.above(Role.STARTED));
         var bond = ResourceLink.of(colocation);
         boolean apart = colocation.score().isNegative();
@@ -313,6 +329,8 @@ final class NodeObstacles {
         // The colocation is met if the partner is on the node, or for a negative one if it is not.
         if (apart != where.contains(node)) return List.of();
         if (apart) return List.of(new Reason.PartnerThere(name, node.name(), other, bond).asLeaf());
+        // If an instance of a promotable partner is on the node, its role is the obstacle.
+        // Otherwise the obstacle is whatever keeps the partner off the node.
         var there = parts.stream().filter(it -> host(it).equals(Optional.of(node)));
         var instance = there.filter(it -> it.top().options().promotable()).findFirst();
         var why = instance.map(search::role).orElseGet(() -> of(NamedInstances.of(partner), node));
@@ -352,6 +370,9 @@ final class NodeObstacles {
     // ---- Preferences.
 
     /// Compares `node` with the node that the resource got. If `node` is banned, its score without the bans counts.
+    ///
+    /// A lower score is the cause. Without that, and without another obstacle, the cause is that the move was skipped as a
+    /// mere preference, that the resource was placed before the scores changed, or that a tie was broken.
     private Optional<Cause> compare(Primitive primitive, Node node, boolean hasOtherObstacle) {
         var scores = assignment.scores(primitive);
         Node other = assignment.node(primitive).orElse(node);
@@ -437,7 +458,7 @@ final class NodeObstacles {
             if (!handedOn.contains(colocation.id())) continue;
             for (Primitive partner : colocation.dependent().top().primitives()) {
                 var wanted = ScorePart.positiveConstraints(assignment.scores(partner), node);
-                var stays = new Reason.Stays(partner.plainName(), node.name(), wanted, true);
+                var stays = new Reason.Stays(partner.plainName(), node.name(), wanted, /* hasChoice= */ true);
                 if (partner != resource && !wanted.isEmpty())
                     found.add(stays.causedBy(origins.of(wanted, node)));
             }

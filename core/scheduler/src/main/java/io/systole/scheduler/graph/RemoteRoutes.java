@@ -36,7 +36,8 @@ final class RemoteRoutes {
         return precedesMoveOfConnection(taskOf(action)) && !resumes ? now : later;
     }
 
-    /// Returns the node on which the guest runs when the action happens.
+    /// Returns the host of the action's guest node: its present host for a stop or demotion, and its assigned host for a
+    /// start, promotion or monitor. Empty for any other action, and if the node is no guest node.
     Optional<Node> physicalHost(PlannedAction action) {
         Node node = action.node().orElseThrow();
         if (!node.isGuest() || node.launcher().isEmpty()) return Optional.empty();

@@ -15,6 +15,8 @@ record StopBeforeArrival(PlanReview review) implements HoldRule {
     @Override
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
         Primitive vm = interruption.resource();
+        // The interruption must begin in another resource, and no earlier round may already have
+        // told the VM to keep running.
         boolean applies =
                 review.situation().of(vm).halfDone().isPresent()
                         && interruption.cause().root() != vm

@@ -23,6 +23,7 @@ public record StartBans(List<OutdatedDisk> disks, Map<Node, HostFact.Unfit> host
         return disks.isEmpty() && hosts.isEmpty();
     }
 
+    /// Whether the VM must not be started on the node.
     public boolean include(Node node) {
         return !disks.isEmpty() || hosts.containsKey(node);
     }

@@ -41,18 +41,18 @@ record BundleLayout(
         var replicas = BundleReplicas.of(container, network);
         int configuredPerHost =
                 LenientParser.atLeast(container.getOrDefault("replicas-per-host", "1"), 1);
-        var first = Optional.ofNullable(network.get("ip-range-start"));
+        var firstAddress = Optional.ofNullable(network.get("ip-range-start"));
         var controlPort = Optional.ofNullable(network.get("control-port"));
         // Without addresses of their own, two replicas on one host would need the same control
         // port.
-        boolean sharesHostPort = controlPort.isPresent() && first.isEmpty();
+        boolean sharesHostPort = controlPort.isPresent() && firstAddress.isEmpty();
         return new BundleLayout(
                 definition,
                 replicas.promotedMax(),
                 replicas.wanted(),
                 replicas.count(),
-                sharesHostPort ? 1 : configuredPerHost,
-                configuredPerHost > 1,
+                /* perHost= */ sharesHostPort ? 1 : configuredPerHost,
+                /* unique= */ configuredPerHost > 1,
                 replicas.addresses(),
                 controlPort,
                 ports(definition, controlPort.orElse(DEFAULT_PORT)),
@@ -114,11 +114,11 @@ record BundleLayout(
         }
         if (definition.primitive().isPresent()) {
             String key = "/etc/pacemaker/authkey";
-            mounts.add(new Mount(key, false, key, Optional.empty()));
+            mounts.add(new Mount(key, /* perReplica= */ false, key, /* options= */ Optional.empty()));
             if (needsLog)
                 mounts.add(
                         new Mount(
-                                "/var/log/pacemaker/bundles", true, "/var/log", Optional.empty()));
+                                "/var/log/pacemaker/bundles", /* perReplica= */ true, "/var/log", /* options= */ Optional.empty()));
         }
         return List.copyOf(mounts);
     }

@@ -46,9 +46,9 @@ final class BundleParts {
         return new CloneDefinition(
                 Map.of("id", cloneId),
                 List.of(block(meta)),
-                List.of(),
-                List.of(),
-                false,
+                /* instanceAttributes= */ List.of(),
+                /* utilization= */ List.of(),
+                /* legacyMaster= */ false,
                 primitive);
     }
 
@@ -77,6 +77,8 @@ final class BundleParts {
         return primitive(toXmlId(id + "-ip-" + address), "IPaddr2", parameters);
     }
 
+    /// Returns the connection to a replica's node. Without an IP range its address is the placeholder `#uname`, which is
+    /// replaced by the host of the container once that is placed.
     PrimitiveDefinition connection(String name, int replica, String container) {
         return ImplicitConnection.to(name)
                 .launchedBy(container)
@@ -92,14 +94,14 @@ final class BundleParts {
         attributes.put("provider", "heartbeat");
         attributes.put("type", agent);
         OperationDefinition monitor =
-                ImplicitConnection.operation(Task.MONITOR, "60s", "", name + "-monitor-60s");
+                ImplicitConnection.operation(Task.MONITOR, /* interval= */ "60s", /* timeout= */ "", name + "-monitor-60s");
         return new PrimitiveDefinition(
                 attributes,
-                List.of(),
-                List.of(block(parameters)),
-                List.of(),
+                /* metaAttributes= */ List.of(),
+                /* instanceAttributes= */ List.of(block(parameters)),
+                /* utilization= */ List.of(),
                 List.of(monitor),
-                Optional.empty());
+                /* template= */ Optional.empty());
     }
 
     private String runOptions(int replica) {
@@ -183,7 +185,7 @@ final class BundleParts {
     }
 
     private NameValueBlock block(List<NameValue> pairs) {
-        return new NameValueBlock(id + "-implied", Score.ZERO, Optional.empty(), pairs);
+        return new NameValueBlock(id + "-implied", Score.ZERO, /* rule= */ Optional.empty(), pairs);
     }
 
     /// Replaces characters that are invalid in an XML id by dots, at the start by an underscore.

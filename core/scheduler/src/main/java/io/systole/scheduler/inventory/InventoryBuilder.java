@@ -54,6 +54,8 @@ public final class InventoryBuilder {
         return inventoryBuilder;
     }
 
+    /// Creates the configured resources and the implicit connections of guest nodes, links them, and sorts them by
+    /// priority.
     private void readConfiguration() {
         var guests = GuestNodes.find(cib, nodes);
         for (var definition : cib.configuration().resources()) builder.topLevel(definition);
@@ -83,6 +85,8 @@ public final class InventoryBuilder {
         nodes.named(connection.id()).ifPresent(node -> link(connection, node));
     }
 
+    /// Links a remote node and its connection resource. If a VM or container launches the connection, the node is a guest
+    /// node, and rules see Pacemaker's built-in attribute `#kind=container`.
     void link(Primitive connection, Node node) {
         node.setConnection(connection);
         connection.setRemoteNode(node);
@@ -195,16 +199,17 @@ public final class InventoryBuilder {
         return builder.addInstance(clone);
     }
 
-    /// Adds a resource that is known only from history.
+    /// Adds a resource that is known only from a history, because it was removed from the configuration. A removed
+    /// connection also gets a remote node, whose id and name are the connection's id.
     public Primitive addRemoved(ResourceHistory history) {
         var definition =
                 new PrimitiveDefinition(
                         history.attributes(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        Optional.empty());
+                        /* metaAttributes= */ List.of(),
+                        /* instanceAttributes= */ List.of(),
+                        /* utilization= */ List.of(),
+                        /* operations= */ List.of(),
+                        /* template= */ Optional.empty());
         var primitive = builder.removed(definition);
         if (primitive.isConnection()) {
             var node =
@@ -266,7 +271,8 @@ public final class InventoryBuilder {
         return operations;
     }
 
-    /// Must be called for every new resource.
+    /// Adds a new resource to the registry, and notes how many nodes exist at this point. Must be called for every new
+    /// resource.
     <R extends Resource> R register(R resource) {
         resource.setNodesAtCreation(nodes.size());
         resources.add(resource);

@@ -22,7 +22,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Resolves the options of operations. From highest to lowest precedence: the attributes of the `op`, its
-/// meta-attributes, for probes the timeout of the most frequent monitor, the operation defaults.
+/// meta-attributes, for probes the timeout of the most frequent monitor, the operation defaults. All rules, and the
+/// corrections of single options, mirror Pacemaker.
 final class OperationTable {
     private record TaskAndInterval(TaskName task, Interval interval) {}
 
@@ -30,6 +31,7 @@ final class OperationTable {
     private final Parameters parameters;
     private final RuleContext context;
     private final List<NameValueBlock> defaults;
+    /// Caches the results of [#meta]. The instances of a clone share a definition, and so an entry.
     private final IdentityHashMap<ResourceDefinition, Map<TaskAndInterval, Map<String, String>>>
             tables = new IdentityHashMap<>();
 
@@ -72,6 +74,8 @@ final class OperationTable {
         return task.toString().contains("notify_") || task.equals(Task.NOTIFIED);
     }
 
+    /// Returns the options that are the same on all nodes, with times in milliseconds. `NameValueTable.fill` adds only
+    /// names that are still missing, so the earlier source wins.
     private Map<String, String> meta(
             Resource resource,
             Optional<OperationDefinition> definition,
@@ -141,6 +145,7 @@ final class OperationTable {
         return Collections.unmodifiableMap(changed);
     }
 
+    /// Returns the instance attributes of the `op` itself, as they apply on the node; empty without a node.
     Map<String, String> ownParameters(
             Resource resource, TaskName task, Interval interval, Optional<Node> node) {
         return ownParameters(definition(resource, task, interval), node);
@@ -156,7 +161,9 @@ final class OperationTable {
         return Collections.unmodifiableMap(table);
     }
 
-    /// Removes `on-fail` values that are invalid for the operation, so that the default applies.
+    /// Removes `on-fail` values that are invalid for the operation, so that the default applies. A failed stop can't be
+    /// answered by anything that needs another stop or a demotion, and `demote` is valid only for a promotion or a monitor
+    /// of the promoted role. A failed deletion of a history is always ignored.
     private static void correctOnFail(
             Map<String, String> table,
             Resource resource,

@@ -16,15 +16,15 @@ public record MigratedResource(String name, List<String> hosts, boolean removed)
     }
 
     private MigratedResource(String name, List<String> hosts) {
-        this(name, hosts, false);
+        this(name, hosts, /* removed= */ false);
     }
 
     public static MigratedResource single(String name) {
-        return new MigratedResource(name, List.of());
+        return new MigratedResource(name, /* hosts= */ List.of());
     }
 
     public static MigratedResource removed(String name) {
-        return new MigratedResource(name, List.of(), true);
+        return new MigratedResource(name, /* hosts= */ List.of(), /* removed= */ true);
     }
 
     public static MigratedResource instanceOn(String host, String name) {
@@ -36,6 +36,7 @@ public record MigratedResource(String name, List<String> hosts, boolean removed)
         return new MigratedResource(name, Stream.of(end, otherEnd).sorted().toList());
     }
 
+    /// Whether the resource may run only once, unlike an instance of an anonymous clone.
     boolean isSingle() {
         return hosts.isEmpty();
     }
@@ -45,10 +46,12 @@ public record MigratedResource(String name, List<String> hosts, boolean removed)
         return isSingle() || (hosts.size() > 1 && hosts.stream().allMatch(attempt::involves));
     }
 
+    /// Whether the migration may be one of this resource or instance.
     boolean isAffectedBy(RecordedMigration attempt) {
         return isSingle() || hosts.stream().anyMatch(attempt::involves);
     }
 
+    /// Whether the migration concerns what this node reports. For an anonymous instance, the node must be one of its ends.
     boolean isAffectedBy(RecordedMigration attempt, String node) {
         return isSingle() || attempt.involves(node);
     }

@@ -26,9 +26,9 @@ public record MigrationEndpointFinder(Policy policy, OperationHistories status) 
         return ends.size() == 1 ? Optional.of(ends.iterator().next()) : Optional.empty();
     }
 
-    /// Whether the migration is unfinished. It is finished once the instance was stopped on either node, or another start or
-    /// migration has begun on either node. Two kinds of entries are skipped: a pending one, which concerns only the source, and a
-    /// successful `migrate_from`, which is judged by its `migrate_to`.
+    /// Whether the migration is unfinished. It is finished once the instance was stopped on either node (`hasStopped`), or
+    /// another start or migration has begun on either node (`isSettled`). Two kinds of entries are skipped: a pending one,
+    /// which concerns only the source, and a successful `migrate_from`, which is judged by its `migrate_to`.
     private boolean isOpen(RecordedMigration attempt, String name) {
         HistoryEntry last = attempt.entry();
         if (last.isPending()) return false;

@@ -46,6 +46,7 @@ public sealed interface MigrationState {
 
     /// The migration has failed or was cut off, and probes must find out where the resource runs.
     ///
+    /// @param likely the node on which the resource counts as running meanwhile
     /// @param toProbe empty while only the report of `systoled` is awaited
     /// @param arrival present while `migrate_from` is pending
     record Uncertain(Node likely, List<Node> toProbe, Optional<ArrivingUnprobed> arrival)

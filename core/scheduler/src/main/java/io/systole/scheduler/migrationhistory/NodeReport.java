@@ -13,6 +13,10 @@ import java.util.Optional;
 /// Interprets the history entries that one node has recorded for a resource since a migration attempt. Below, "since" and "later"
 /// always refer to that attempt. An *answer* is a result that shows whether the resource runs on the node, such as that of a
 /// probe or a stop.
+///
+/// The queries are the evidence from which [UncertainMigrations] concludes where the resource runs. Two special monitors
+/// count as probes here: an [ArrivalMonitor] checks a VM after its migration, and a [ChangeMonitor] after a change of its
+/// parameters.
 final class NodeReport {
     private final RecordedMigration attempt;
     private final String host;
@@ -39,13 +43,14 @@ final class NodeReport {
 
     /// Whether another start or migration has begun there since, so that the attempt no longer matters.
     boolean isSettled() {
-        return entries.stream().anyMatch(it -> isStart(it) && isLater(it) && !isArrival(it));
+        return entries.stream().anyMatch(it -> isStartOrMigration(it) && isLater(it) && !isArrival(it));
     }
 
-    private static boolean isStart(HistoryEntry entry) {
+    private static boolean isStartOrMigration(HistoryEntry entry) {
         return entry.task().equals(Task.START) || entry.task().isMigration();
     }
 
+    /// Whether the entry is this attempt's `migrate_from`.
     private boolean isArrival(HistoryEntry entry) {
         return attempt.goesTo(host) && attempt.hasArrival(entry);
     }
@@ -78,7 +83,7 @@ final class NodeReport {
     /// Whether any operation has completed there since, so that the state needn't be concluded from the migration.
     boolean hasNewerResult() {
         return entries.stream()
-                .anyMatch(it -> isAnswer(it) || (isStart(it) && it.isCompleted() && isLater(it)));
+                .anyMatch(it -> isAnswer(it) || (isStartOrMigration(it) && it.isCompleted() && isLater(it)));
     }
 
     /// Whether a recurring monitor or a [ChangeMonitor] has answered on the node since. These monitors never run for a leftover
@@ -89,8 +94,8 @@ final class NodeReport {
                 .anyMatch(this::isAnswer);
     }
 
-    /// Returns the node's newest answer. Without one, a successful arrival counts as `RUNS`; otherwise the answer is
-    /// `OPEN`.
+    /// Returns the node's newest answer. Without one, a successful arrival counts as `RUNS`; otherwise the result is
+    /// `OPEN`, which means that the node has yet to be probed.
     ProbeAnswer answer() {
         return HistoryOrder.newest(entries, this::isAnswer)
                 .map(NodeReport::meaning)
@@ -125,7 +130,8 @@ final class NodeReport {
                 .allMatch(it -> it.isProbe() && meaning(it) == ProbeAnswer.ABSENT);
     }
 
-    /// Whether the node was probed because a migration to it had failed, but has no record of that failure.
+    /// Whether the node was probed because a migration to it had failed, but has no record of that failure. Such a probe
+    /// carries the note `MigrationFailures`.
     boolean hasErasedFailure() {
         return entries.stream().noneMatch(it -> isArrival(it) && isLater(it))
                 && entries.stream()
@@ -133,7 +139,8 @@ final class NodeReport {
                                 it -> isAnswer(it) && it.note() instanceof Note.MigrationFailures);
     }
 
-    /// A recurring monitor that reports a failure is no answer, because the failure may have happened later.
+    /// Whether the entry is a completed stop or monitor from after the attempt. A recurring monitor that reports a failure
+    /// is no answer, because the failure may have happened later.
     private boolean isAnswer(HistoryEntry entry) {
         boolean answers =
                 switch (entry.task()) {

@@ -61,7 +61,7 @@ public final class ServingInstances {
                 instances.stream()
                         .filter(it -> !Collections.disjoint(situation.of(it).active(), nodes))
                         .toList();
-        return local.isEmpty() ? new InUse(instances, false) : new InUse(local, true);
+        return local.isEmpty() ? new InUse(instances, /* isLocal= */ false) : new InUse(local, /* isLocal= */ true);
     }
 
     /// Returns the instance and its possible replacements: the other instances of its clone. In a cloned group, only instances of
@@ -89,6 +89,7 @@ public final class ServingInstances {
                         && clone.children().stream()
                                 .anyMatch(it -> local.size() < it.children().size());
         if (!local.isEmpty() && !lacksMember) return ServedBy.SAME_NODE;
+        // The node lacks a complete instance, so the dependant relies on the supplier as a whole.
         if (!staysUp(supplier.resource(), supplier.task())) return ServedBy.ALL;
         return local.isEmpty() ? ServedBy.OTHER_NODES : ServedBy.SAME_NODE;
     }
@@ -116,11 +117,14 @@ public final class ServingInstances {
     public boolean staysUp(Resource supplier, TaskName task) {
         if (supplier instanceof Primitive primitive) return staysUp(primitive, task);
         boolean oneIsEnough = supplier instanceof Clone;
+        // The first child that stays up decides for a clone, and the first that does not for a group.
         for (Resource child : supplier.children())
             if (staysUp(child, task) == oneIsEnough) return oneIsEnough;
         return !oneIsEnough;
     }
 
+    /// Whether the primitive is healthy, is up before and after the transition, and either stays on its node or can migrate
+    /// live.
     private boolean staysUp(Primitive primitive, TaskName task) {
         var activity = situation.of(primitive);
         var to = assignment.node(primitive);

@@ -39,6 +39,7 @@ final class InstanceNotificationPlanner {
 
     /// Adds the notifications of one task for all instances.
     ///
+    /// @param phases the pseudo-actions that begin and confirm the notifications before (`PRE`) and after (`POST`) the task
     /// @param pairs the `notify_*` meta-attributes
     /// @param isPlanned whether any instance has this task in the transition. As in Pacemaker, stops are handled even if
     ///     not
@@ -87,6 +88,7 @@ final class InstanceNotificationPlanner {
         Optional<Action> stop = draft.newest(primitive, Task.STOP);
         for (Node node : situation.of(primitive).active()) {
             var condition = assignment.of(node);
+            // The stop is a pseudo-action if a fencing or a reset of the node implies it.
             boolean isFenced =
                     stop.filter(Action::isPseudo).isPresent()
                             && (condition.unclean() || condition.contact().needsReset());
@@ -117,8 +119,8 @@ final class InstanceNotificationPlanner {
         notify(primitive, NotificationPhase.POST, task, node.get(), phases, pairs);
     }
 
-    /// Adds one notification between the phase's pseudo-action and its confirmation. It inherits the meta-attributes of
-    /// the former, and is required only if that is.
+    /// Adds one notification between the pseudo-action that begins the phase and the one that confirms it. The notification
+    /// inherits the meta-attributes of the beginning, and is required only if the beginning is.
     private void notify(
             Primitive primitive,
             NotificationPhase phase,

@@ -29,6 +29,8 @@ final class CloneOrders {
         this.lifecycle = lifecycle;
     }
 
+    /// Adds the orders of the clone and of its instances. Each call of `order` names the earlier action first:
+    /// `order(clone, START, instance, START, …)` starts the instance after the clone's milestone "start".
     void add(Clone clone) {
         lifecycle.stopsBeforeStarting(clone);
         lifecycle.stopBeforeOthersStart(clone);
@@ -38,9 +40,10 @@ final class CloneOrders {
             lifecycle.order(clone, DEMOTED, clone, STOP, OrderFlag.PLAIN);
             lifecycle.order(clone, RUNNING, clone, PROMOTE, OrderFlag.GATE);
         }
-        var instances = inOrder(clone);
+        var instances = instancesInSequence(clone);
         for (int i = 0; i < instances.size(); i++) {
             Resource instance = instances.get(i);
+            // Adds the instance's own orders, such as its stop before its start.
             lifecycle.of(instance);
             lifecycle.order(clone, START, instance, START, OrderFlag.GATE, OrderFlag.SHOWS_FIRST);
             lifecycle.order(instance, START, clone, RUNNING, OrderFlag.SHOWS_THEN);
@@ -58,7 +61,8 @@ final class CloneOrders {
         }
     }
 
-    private static List<Resource> inOrder(Clone clone) {
+    /// Returns the instances; those of an `ordered` clone sorted by their number, which is the sequence of their starts.
+    private static List<Resource> instancesInSequence(Clone clone) {
         var instances = new ArrayList<>(clone.children());
         if (clone.copies().ordered()) {
             instances.sort(

@@ -36,6 +36,10 @@ import java.util.Optional;
 
 /// Adds the implicit orders that resources have without any constraint: a resource stops before it starts, a group starts
 /// member by member, and an instance starts between its clone's "start" and "running".
+///
+/// The flags of an order say what it does besides setting a sequence (`PLAIN`). `GATE` blocks the later action if the
+/// earlier one can't run, and `PULLS_THEN` requires the later action if the earlier one is required. `PULLS_FIRST` keeps
+/// the earlier action from being part of a live migration if the later one really happens. [OrderFlag] defines all flags.
 public final class LifecycleOrders {
     /// The flags of an order that applies only on the node whose capacity is concerned.
     private static final OrderFlags CAPACITY = OrderFlags.of(OrderFlag.SAME_NODE_OR_TARGET);
@@ -67,9 +71,10 @@ public final class LifecycleOrders {
         for (Resource resource : planning.situation().inventory().topLevel()) orders.of(resource);
     }
 
+    /// Adds the orders of the resource and of all its parts.
     void of(Resource resource) {
         switch (resource) {
-            case Primitive primitive -> ofPrimitive(primitive);
+            case Primitive primitive -> addForPrimitive(primitive);
             case Group group -> new GroupOrders(situation, this).add(group);
             case Clone clone -> new CloneOrders(this).add(clone);
             case Bundle bundle -> new BundleOrders(this).add(bundle);
@@ -93,6 +98,7 @@ public final class LifecycleOrders {
         }
     }
 
+    /// Orders `firstTask` of the resource `first` before `thenTask` of the resource `then`.
     void order(
             Resource first,
             TaskName firstTask,
@@ -107,9 +113,10 @@ public final class LifecycleOrders {
         return ActionOrder.side(resource, task);
     }
 
-    private void ofPrimitive(Primitive resource) {
-        // An unmanaged resource has no orders. The assignment is not asked here, because a resource
-        // that only the placement has made unmanaged still gets them.
+    private void addForPrimitive(Primitive resource) {
+        // A resource has no orders if it is unmanaged, or frozen by a lost ticket. The situation
+        // decides this, and not the assignment, because a resource that only the placement has made
+        // unmanaged still gets its orders.
         if (!situation.of(resource).managed() || constraints.isFrozen(resource)) return;
         // These flags make a restart of the two actions: if either is required, so is the other.
         if (!handover.startsBeforeStop(resource))
@@ -125,10 +132,12 @@ public final class LifecycleOrders {
                 isPromotable(resource.top())
                         || situation.of(resource).role().above(Role.UNPROMOTED);
         if (hasRoles) {
+            // A resource that is promoted must be demoted before it stops.
             order(resource, DEMOTE, resource, STOP, OrderFlag.PULLS_PROMOTED);
             order(resource, START, resource, PROMOTE, OrderFlag.GATE);
         }
-        // A history is not deleted on a node where the resource has to be probed.
+        // A history is not deleted on a node where the resource has to be probed: a required probe
+        // makes the deletion optional.
         order(
                 resource,
                 FORGET_HISTORY,
@@ -136,17 +145,19 @@ public final class LifecycleOrders {
                 MONITOR,
                 OrderFlag.SAME_NODE,
                 OrderFlag.CANCELS_FIRST);
+        // If the resource needs an unfencing, that happens between its stop and its start.
         fencingRequests.unfenceBetween(resource);
-        if (capacityMatters && !resource.utilization().isEmpty()) capacityOrders(resource);
-        resource.launcher().ifPresent(launcher -> launchedOrders(resource, launcher));
+        if (capacityMatters && !resource.utilization().isEmpty()) addCapacityOrders(resource);
+        resource.launcher().ifPresent(launcher -> addLauncherOrders(resource, launcher));
     }
 
     /// Resources that leave a node free its capacity before others start there.
-    private void capacityOrders(Primitive resource) {
+    private void addCapacityOrders(Primitive resource) {
         for (Node node : situation.of(resource).active()) {
             draft.order(end(resource, STOP), ActionOrder.side(capacityFreed(node)), CAPACITY);
         }
         Node target = assignment.node(resource).orElse(null);
+        // The initial nodes are all those that the placement has considered for the resource.
         for (Node node : assignment.initialNodes(resource)) {
             // Create the pseudo-action even where nothing arrives: Pacemaker numbers one for each
             // node.
@@ -172,7 +183,7 @@ public final class LifecycleOrders {
 
     /// Orders a resource relative to its launcher, the VM or container that contains it. A resource that runs on the
     /// launcher's remote or guest node is left to `RemoteNodeOrders`.
-    private void launchedOrders(Primitive resource, Primitive launcher) {
+    private void addLauncherOrders(Primitive resource, Primitive launcher) {
         if (resource.isConnection()) order(launcher, MONITOR, resource, STOP, OrderFlag.PLAIN);
         boolean runsOnTheGuest =
                 !resource.isConnection()

@@ -32,6 +32,8 @@ final class ColocationBlocking {
     }
 
     /// If a start or promotion is impossible, makes it impossible for all dependents with a mandatory colocation, too.
+    ///
+    /// @param propagation passes each change along the orders, once it is running
     void spread(Action action, RequirementPropagation propagation) {
         boolean comesUp = action.is(Task.START) || action.is(Task.PROMOTE);
         if (!comesUp || action.isRunnable() || action.resource().isEmpty()) return;
@@ -41,6 +43,8 @@ final class ColocationBlocking {
         for (Colocation colocation : constraints.withThis(primary)) {
             if (!colocation.score().isInfinity()) continue;
             boolean concernsPromotion = colocation.primaryRole() == Role.PROMOTED;
+            // An impossible promotion blocks only colocations with the promoted role, and an
+            // impossible start only the others.
             if (action.is(Task.PROMOTE) != concernsPromotion) continue;
             TaskName task = colocation.dependentRole() == Role.PROMOTED ? Task.PROMOTE : Task.START;
             block(colocation.dependent(), task, action, propagation);
@@ -82,11 +86,12 @@ final class ColocationBlocking {
     private void block(
             Resource dependent, TaskName task, Action because, RequirementPropagation propagation) {
         Resource primary = because.resource().orElseThrow();
-        // A half-done migration is finished, even while the partner's location is uncertain.
-        boolean arrives =
+        // A half-done migration of the dependent is finished, even while it is uncertain where the
+        // primary runs.
+        boolean finishesMigration =
                 situation.of(primary).isLocationUncertain()
                         && situation.of(dependent).halfDone().isPresent();
-        if (arrives || keepsRunningWithout(dependent, primary)) return;
+        if (finishesMigration || keepsRunningWithout(dependent, primary)) return;
         for (Action action : draft.all(dependent, task)) {
             if (!action.isRunnable()) continue;
             action.setRunnable(false);

@@ -19,12 +19,15 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Derives orders for `migrate_to` and `migrate_from` from the orders between starts and stops, for resources that may migrate
-/// live instead.
+/// Derives orders for `migrate_to` and `migrate_from` from the orders between starts and stops, for resources that may
+/// migrate live instead. The derived orders only set a sequence: they make no action required or unrunnable.
 ///
-/// Example: `web` is ordered after `db`. If both migrate, `db` arrives before `web` leaves (but see [#waitsForArrival]). If only
-/// `web` migrates, it leaves after `db` has started or stopped. The derived orders only set a sequence: they make no action
-/// required or unrunnable.
+/// `first` and `then` are the resources of an order's earlier and later action. If `web` depends on `db`, there are two
+/// orders:
+///
+/// - Between the starts, `first` is `db`. If both migrate, `db` arrives before `web` leaves (but see [#waitsForArrival]).
+/// If only `web` migrates, it leaves after `db` has started.
+/// - Between the stops, `first` is `web`. If `web` has to stop and `db` migrates, `db` leaves after `web` has stopped.
 final class MigrationOrderTranslator {
     private final Situation situation;
 
@@ -32,21 +35,22 @@ final class MigrationOrderTranslator {
         this.situation = situation;
     }
 
+    /// Returns the orders, each followed by those derived from it.
     List<ActionOrder> expand(List<ActionOrder> orders) {
         var expanded = new ArrayList<ActionOrder>(orders.size() + orders.size() / 4);
         for (ActionOrder order : orders) {
             expanded.add(order);
-            addEquivalents(order, expanded);
+            addDerivedOrders(order, expanded);
         }
         return expanded;
     }
 
-    private void addEquivalents(ActionOrder order, List<ActionOrder> expanded) {
+    private void addDerivedOrders(ActionOrder order, List<ActionOrder> expanded) {
         var first = order.first().resource();
         var then = order.then().resource();
         if (first.isEmpty() || then.isEmpty()) return;
         int earlier = expanded.size();
-        addEquivalents(order, first.get(), then.get(), expanded);
+        addForMigrationOfThen(order, first.get(), then.get(), expanded);
         // If the order may be dropped to break a cycle, so may the orders derived from it.
         if (order.flags().has(OrderFlag.YIELDS))
             expanded.subList(earlier, expanded.size())
@@ -55,7 +59,7 @@ final class MigrationOrderTranslator {
 
     /// Adds the orders that `order` implies if `then` migrates. `migrate_to` takes the place of both its start and its
     /// stop. If the migration is half done, only `migrate_from` is left, so that waits for a stop or demotion, too.
-    private void addEquivalents(
+    private void addForMigrationOfThen(
             ActionOrder order, Resource first, Resource then, List<ActionOrder> expanded) {
         if (!canMigrate(then)
                 || first == then
@@ -64,11 +68,14 @@ final class MigrationOrderTranslator {
         boolean firstMigrates = canMigrate(first);
         TaskName firstTask = order.first().task();
         TaskName thenTask = order.then().task();
+        // If `first` migrates as well, its start and stop are only pseudo-actions, and
+        // `FIRST_NOT_MIGRATING` switches the order off.
         var unlessMigrating =
                 firstMigrates
                         ? OrderFlags.of(OrderFlag.PLAIN, OrderFlag.FIRST_NOT_MIGRATING)
                         : OrderFlags.of(OrderFlag.PLAIN);
         if (firstTask.equals(START) && thenTask.equals(START)) {
+            // `first` is the dependency, and the dependant migrates.
             if (firstMigrates && waitsForArrival(order, then))
                 expanded.add(plain(first, MIGRATE_FROM, then, MIGRATE_TO));
             expanded.add(
@@ -77,7 +84,8 @@ final class MigrationOrderTranslator {
                             ActionOrder.side(then, MIGRATE_TO),
                             unlessMigrating));
         } else if (firstTask.equals(STOP) && thenTask.equals(STOP)) {
-            var flags = unlessMigrating.with(nodeLimit());
+            // `first` is the dependant, and its dependency migrates.
+            var flags = unlessMigrating.with(sameNodeRestriction());
             expanded.add(
                     new ActionOrder(
                             ActionOrder.side(first, STOP),
@@ -108,9 +116,10 @@ final class MigrationOrderTranslator {
                 || isConnection(then);
     }
 
-    /// Under `pacemaker` a dependant that has to stop does so before its dependency migrates, on any node. Under
-    /// `continuity` only a dependant on the same node has to, because it may use the dependency there.
-    private OrderFlags nodeLimit() {
+    /// Returns the flag that limits an order between stops to actions on one node, or no flag. Under `pacemaker` a
+    /// dependant that has to stop does so before its dependency migrates, on any node. Under `continuity` only a dependant
+    /// on the same node has to, because it may use the dependency there.
+    private OrderFlags sameNodeRestriction() {
         return situation.inventory().policy().has(Behavior.MIGRATE_IN_PARALLEL)
                 ? OrderFlags.of(OrderFlag.SAME_NODE)
                 : OrderFlags.NONE;

@@ -34,7 +34,9 @@ public final class ImpactAnalysis {
     private final PlanEffects effects;
     private final List<Interruption> interruptions = new ArrayList<>();
     private final ConstraintIndex constraintIndex;
+    /// Finds the causes that lie in a resource itself, such as a failure or a request.
     private final DirectCauses directCauses;
+    /// Traces an interruption along the constraints to its *root*, the resource in which it begins.
     private final OutageCauses possibleCauses;
 
     /// The clone instances whose stop on a drained node is not reported as an outage.
@@ -138,6 +140,7 @@ public final class ImpactAnalysis {
             ids.addAll(constraintIndex.between(chain.get(i - 1), chain.get(i)));
             ids.addAll(constraintIndex.colocations(chain.get(i - 1), chain.get(i)));
         }
+        // Constraints that a group or bundle only implies have no definition, and are left out.
         return ids.stream().filter(id -> constraintIndex.definition(id).isPresent()).toList();
     }
 
@@ -220,7 +223,9 @@ public final class ImpactAnalysis {
         return possibleCauses.possibleCauses(resource, widely);
     }
 
-    /// The resources that are held where they are.
+    /// Returns the resources that are held where they are.
+    ///
+    /// @param because describes the causes of a hold
     public List<HeldResource> stays(Function<Hold, String> because) {
         return assignment.holds().inPlace().stream()
                 .filter(hold -> staysInPlace(hold.resource()))
@@ -229,9 +234,9 @@ public final class ImpactAnalysis {
                     return new HeldResource(
                             hold.resource().id(),
                             hold.node().name(),
-                            text,
-                            text,
-                            hold.reason() instanceof HoldReason.AwaitsJob);
+                            /* because= */ text,
+                            /* kind= */ text,
+                            /* awaitsJob= */ hold.reason() instanceof HoldReason.AwaitsJob);
                 })
                 .toList();
     }

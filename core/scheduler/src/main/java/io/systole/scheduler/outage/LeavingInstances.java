@@ -20,26 +20,29 @@ import java.util.Set;
 /// promoted already.
 record LeavingInstances(Situation situation, Assignment assignment, PlanEffects effects) {
 
+    /// Returns the interrupted resources that only leave a drained node.
     Set<Primitive> among(List<Interruption> interruptions) {
-        Map<Primitive, Interruption> found = new LinkedHashMap<>();
+        Map<Primitive, Interruption> candidates = new LinkedHashMap<>();
         for (Interruption interruption : interruptions)
-            if (leaves(interruption)) found.put(interruption.resource(), interruption);
-        // Each instance that drops out is an outage, so the instances that cause it drop out as
-        // well.
-        while (found.keySet().removeAll(causingOtherInterruptions(found, interruptions))) {}
-        return new LinkedHashSet<>(found.keySet());
+            if (leaves(interruption)) candidates.put(interruption.resource(), interruption);
+        // A candidate that causes an outage is removed. Its own stop is then an outage, too, which
+        // may remove further candidates. So repeat until nothing changes.
+        while (candidates.keySet().removeAll(causingOtherInterruptions(candidates, interruptions))) {}
+        return new LinkedHashSet<>(candidates.keySet());
     }
 
-    /// Instances that interrupt another resource by leaving, or that leave because of such an instance.
+    /// Returns all resources in the chains of causes of the outages, which are the interruptions of all but the candidates.
     private static Set<Primitive> causingOtherInterruptions(
-            Map<Primitive, Interruption> found, List<Interruption> interruptions) {
+            Map<Primitive, Interruption> candidates, List<Interruption> interruptions) {
         var needed = new LinkedHashSet<Primitive>();
         for (Interruption interruption : interruptions)
-            if (!found.containsKey(interruption.resource()))
+            if (!candidates.containsKey(interruption.resource()))
                 needed.addAll(interruption.cause().chain());
         return needed;
     }
 
+    /// Whether the interruption is a candidate: a redundant instance stops on a healthy host that is being emptied, and
+    /// neither a failure nor a request for its stop is the cause.
     private boolean leaves(Interruption interruption) {
         Primitive resource = interruption.resource();
         // For a resource inside a bundle, the host of its container counts.

@@ -7,7 +7,7 @@ import java.util.Optional;
 /// One contribution to a resource's score for a node, with its cause. [NodeScores] records them to explain the score later.
 ///
 /// @param detail   the constraint, resource or attribute behind it; empty if the cause says everything
-/// @param earlier  the previous contribution, to any node of the same table
+/// @param earlier  the previous contribution, to any node of the same table; all contributions form a linked list
 public record ScoreContribution(
         Node node, Cause cause, String detail, Score amount, Optional<ScoreContribution> earlier) {
     public enum Cause {
@@ -26,6 +26,7 @@ public record ScoreContribution(
         /// The resource may only run where a location names the node.
         NOT_NAMED,
         NOT_FOR_REMOTE_NODES,
+        /// The rules that keep the parts of a bundle on its nodes, and other resources off them.
         BUNDLE,
         /// A colocation in which the resource is the dependent.
         COLOCATION,

@@ -14,6 +14,7 @@ final class NodeKindLimits {
     private NodeKindLimits() {}
 
     static void apply(ScoreTableBuilder builder) {
+        // Without a remote or guest node there is nothing to restrict.
         if (builder.inventory().nodes().stream().noneMatch(Node::isConnected)) return;
         for (Resource resource : builder.inventory().topLevel())
             resource.forEachPrimitive(primitive -> confine(primitive, builder));
@@ -26,6 +27,8 @@ final class NodeKindLimits {
             // This is a guest node's connection. Its launcher, the VM, must run on a cluster node.
             if (!primitive.isBundled()) banRemoteNodes(builder.of(launcher.get()));
         } else {
+            // A resource whose meta-attribute `container` names a remote or guest node runs only
+            // there.
             Constraints.confiningConnection(primitive)
                     .flatMap(NodeKindLimits::nodeOf)
                     .ifPresent(only -> keepOn(only, builder.of(primitive)));
@@ -38,10 +41,10 @@ final class NodeKindLimits {
         return connection.remoteNode();
     }
 
-    /// A remote node without a connection can't be reached, so no ban is needed.
+    /// Bans the resource from all remote and guest nodes. One without a connection can't be reached, and so needs no ban.
     private static void banRemoteNodes(NodeScores table) {
         for (Node node : table.nodes())
-            if (node.connection().isPresent()) table.ban(node, Cause.NOT_FOR_REMOTE_NODES, "");
+            if (node.connection().isPresent()) table.ban(node, Cause.NOT_FOR_REMOTE_NODES, /* detail= */ "");
     }
 
     private static void keepOn(Node only, NodeScores table) {

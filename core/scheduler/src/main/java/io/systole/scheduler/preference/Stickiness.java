@@ -23,6 +23,6 @@ final class Stickiness {
         Node node = active.getFirst();
         // In an asymmetric cluster, stickiness must not open a node that no location allows.
         if (!builder.inventory().options().symmetric() && !builder.of(primitive).has(node)) return;
-        builder.add(primitive, node, new Score(stickiness), Cause.STICKINESS, "");
+        builder.add(primitive, node, new Score(stickiness), Cause.STICKINESS, /* detail= */ "");
     }
 }

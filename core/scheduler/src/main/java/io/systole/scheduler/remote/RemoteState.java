@@ -23,6 +23,8 @@ enum RemoteState {
     /// The connection is unrecoverable.
     FAILED;
 
+    /// Returns the state of a node that has a connection. Below, the *host* is the cluster node on which that connection
+    /// runs now.
     static RemoteState of(Node node, Situation situation, Assignment assignment) {
         Primitive connection = node.connection().orElseThrow();
         ResourceActivity activity = situation.of(connection);
@@ -32,16 +34,19 @@ enum RemoteState {
                 assignment.nextRole(connection) == Role.STOPPED
                         || assignment.node(connection).isEmpty();
         if (isStopping) {
+            // The connection will run nowhere. It ends in an orderly manner only if neither it nor
+            // its host has failed.
             if (hostUnclean) return FAILED;
             if (!activity.failed()) return STOPPED;
-            // The node is fenced already, and the connection is tried again after
-            // `reconnect_interval`.
+            // A failed connection is not final if the node is fenced already, and the connection is
+            // tried again after `reconnect_interval`.
             boolean willReconnect =
                     connection.options().reconnectInterval().isPresent()
                             && assignment.of(node).contact().fenced()
                             && !situation.isShutdownRequested(node);
             return willReconnect ? UNKNOWN : FAILED;
         }
+        // From here on, the connection is planned to run.
         if (!activity.isActive()) return UNKNOWN;
         if (hostUnclean || host.filter(it -> !it.online()).isPresent()) return RECONNECTING;
         // The connection itself is migrating.

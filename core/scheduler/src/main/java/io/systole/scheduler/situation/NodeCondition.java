@@ -31,7 +31,8 @@ public record NodeCondition(
         }
     }
 
-    /// Why the node is in standby. A node that is still joining always is.
+    /// Why the node is in standby: on request, because it is still joining the cluster, or after a failure with
+    /// `on-fail=standby`.
     public enum Standby {
         NONE,
         REQUESTED,
@@ -54,7 +55,7 @@ public record NodeCondition(
             boolean recordedMaintenance,
             boolean probesAllowed) {
         private Contact toBeReset() {
-            return new Contact(seen, fenced, true, recordedMaintenance, probesAllowed);
+            return new Contact(seen, fenced, /* needsReset= */ true, recordedMaintenance, probesAllowed);
         }
     }
 
@@ -64,7 +65,7 @@ public record NodeCondition(
     public record FencingDemand(
             FencingReason reason, boolean considerPriorityDelay, Optional<Instant> evacuateUntil) {
         public FencingDemand(FencingReason reason, boolean considerPriorityDelay) {
-            this(reason, considerPriorityDelay, Optional.empty());
+            this(reason, considerPriorityDelay, /* evacuateUntil= */ Optional.empty());
         }
     }
 
@@ -121,7 +122,7 @@ public record NodeCondition(
     }
 
     public NodeCondition toBeFenced(FencingDemand demand) {
-        return with(State.of(online(), true), shuttingDown, contact, Optional.of(demand));
+        return with(State.of(online(), /* unclean= */ true), shuttingDown, contact, Optional.of(demand));
     }
 
     public NodeCondition toBeReset() {
@@ -131,17 +132,17 @@ public record NodeCondition(
     /// Returns the condition of a remote node whose connection is planned to be up: it is online. If it was unclean only
     /// because it was never seen, it is now clean.
     public NodeCondition toBeConnected() {
-        return with(State.of(true, unclean() && contact.seen()), shuttingDown, contact, fencing);
+        return with(State.of(/* online= */ true, unclean() && contact.seen()), shuttingDown, contact, fencing);
     }
 
     /// Returns the condition of a remote node whose connection is planned to stop: it counts as shutting down.
     public NodeCondition toBeDisconnected() {
-        return with(state, true, contact, fencing);
+        return with(state, /* isShuttingDown= */ true, contact, fencing);
     }
 
     private NodeCondition with(
-            State next, boolean leaves, Contact reached, Optional<FencingDemand> demand) {
+            State next, boolean isShuttingDown, Contact newContact, Optional<FencingDemand> demand) {
         return new NodeCondition(
-                next, standbyKind, maintenance, leaves, reached, recordScore, priority, demand);
+                next, standbyKind, maintenance, isShuttingDown, newContact, recordScore, priority, demand);
     }
 }

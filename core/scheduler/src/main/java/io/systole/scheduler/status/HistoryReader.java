@@ -25,6 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Reads one node's history of one resource: finds the resource, sorts and replays the entries, and handles failures.
+///
+/// The results go into the [SituationBuilder]: into the resource's `activity`, which all nodes share, and into the node's
+/// state.
 final class HistoryReader {
     /// A probe that has not found the resource, perhaps only because it used changed parameters.
     private record Miss(Primitive resource, NodeConditionBuilder node, HistoryEntry probe) {}
@@ -50,6 +53,7 @@ final class HistoryReader {
     boolean read(NodeConditionBuilder node, ResourceHistory history) {
         if (history.id().isEmpty()) return false;
         boolean hasShutdownLocks = builder.inventoryBuilder.options().shutdownLock();
+        // A history without entries matters only for the shutdown lock that it may carry.
         if (history.entries().isEmpty() && !hasShutdownLocks) return false;
         var found = resolver.resourceOf(history, node);
         boolean isRemovedWithLauncher = false;
@@ -89,7 +93,7 @@ final class HistoryReader {
         activity.requestedRole = Role.UNKNOWN;
         node.histories.add(
                 OperationHistory.of(resource, node.node, history, history.entries(), Set.of()));
-        failureHandling.handle(resource, node, OnFail.IGNORE, -1);
+        failureHandling.handle(resource, node, OnFail.IGNORE, /* failedAt= */ -1);
     }
 
     /// Replays the history with [HistoryReplay], and hands the result to [FailureHandling]. The entries that must not count
@@ -100,6 +104,7 @@ final class HistoryReader {
         activity.role = Role.UNKNOWN;
         var entries = HistoryOrder.sorted(context.migrations().withoutObsolete(history.entries()));
         Optional<InconclusiveChange> doubt = Optional.empty();
+        // With `on-change=keep`, a change monitor tests changed parameters instead of a restart.
         if (ChangeMonitor.isAmong(entries)) {
             entries = ChangeMonitor.withoutOutdated(entries);
             doubt = InconclusiveChange.read(builder.inventoryBuilder, resource, node.node, entries);
@@ -108,6 +113,7 @@ final class HistoryReader {
         }
         if (builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES))
             entries = HistoryOrder.withLateFailureLast(entries);
+        // A failed monitor can be repeated only where the cluster may act on the resource.
         Optional<UnconfirmedFailure> unconfirmed =
                 node.online && !node.maintenance && !activity.maintenance && !activity.blocked
                         ? UnconfirmedFailureReader.read(
@@ -118,12 +124,15 @@ final class HistoryReader {
                                 entries)
                         : Optional.empty();
         if (unconfirmed.isPresent()) entries = excludeUnconfirmed(unconfirmed.get(), node, entries);
+        // The replay adds the entries of the recurring operations that must be started again.
         Set<HistoryEntry> rescheduled = new HashSet<>();
         var replay = new HistoryReplay(context, resource, node, rescheduled);
         for (HistoryEntry entry : entries) replay.read(entry);
         // Until its failure is confirmed, the resource counts as running here.
         if (unconfirmed.isPresent()) replay.raiseToActive();
 
+        // Notes whether the monitor after a migration (`migration-check`) is still due. Its results
+        // are left out of the history that later stages see.
         if (ArrivalMonitor.isDue(entries)) activity.uncheckedOn = Optional.of(node.node);
         entries = ArrivalMonitor.withoutResults(entries);
         var recorded = OperationHistory.of(resource, node.node, history, entries, rescheduled);
@@ -134,6 +143,8 @@ final class HistoryReader {
                 node,
                 context.migrations().apply(resource, node, replay.strategy()),
                 replay.lastFailureAt());
+        // The rest records what a change of parameters has led to: a probe may have missed the
+        // resource, the change was kept without a restart, or the agent can't find the resource.
         if (activity.role == Role.STOPPED && ChangeMonitor.mayHaveMissed(entries))
             misses.add(new Miss(resource, node, entries.getLast()));
         if (activity.role.above(Role.STOPPED) && !entries.isEmpty())
@@ -141,15 +152,18 @@ final class HistoryReader {
         activity.missedAfterChange |= doubt.isPresent() || ChangeMonitor.isDenied(entries);
     }
 
-    /// @return the entries without the unconfirmed failure, and without monitors that stay recorded as pending because their
-    /// first run failed
+    /// Records the unconfirmed failure, and takes it out of the fail counts. Monitors that are to be repeated are recorded
+    /// as active.
+    ///
+    /// @return the entries without the unconfirmed failure, and without monitors that stay recorded as pending because
+    ///     their first run failed
     private List<HistoryEntry> excludeUnconfirmed(
             UnconfirmedFailure unconfirmed, NodeConditionBuilder node, List<HistoryEntry> entries) {
         builder.unconfirmedFailures.add(unconfirmed);
         context.counts().discount(unconfirmed);
         if (unconfirmed.isOpen())
             builder.recordFailure(
-                    unconfirmed.resource(), node, unconfirmed.failures().getLast(), false);
+                    unconfirmed.resource(), node, unconfirmed.failures().getLast(), /* masked= */ false);
         var counted = new ArrayList<>(entries);
         counted.removeAll(unconfirmed.failures());
         if (!unconfirmed.needsSteps()) return counted;
@@ -174,8 +188,8 @@ final class HistoryReader {
             var activity = builder.of(miss.resource());
             activity.role = activity.activeRole();
             activity.failToStop();
-            builder.recordFailure(miss.resource(), miss.node(), miss.probe(), false);
-            new ActivityRecorder(builder).add(miss.resource(), miss.node(), true);
+            builder.recordFailure(miss.resource(), miss.node(), miss.probe(), /* masked= */ false);
+            new ActivityRecorder(builder).add(miss.resource(), miss.node(), /* failed= */ true);
         }
     }
 

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Derives a VM's [ServiceHealth] from the failed service check that its meta-attribute records, and from the results of
 /// `migration-check` in its histories.
+///
+/// The option `migration-check` runs one monitor after each migration, an [ArrivalMonitor]. Its result is lost with the
+/// history, so a failure is also noted in the meta-attribute.
 final class ServiceHealthBuilder {
 
     private final Primitive resource;
@@ -26,7 +29,7 @@ final class ServiceHealthBuilder {
     private Optional<ServiceWait> serviceWait = Optional.empty();
 
     /// When the latest start or passed check began, in epoch seconds.
-    private long lastGood = -1;
+    private long lastStartOrPass = -1;
 
     ServiceHealthBuilder(Primitive resource) {
         this.resource = resource;
@@ -41,14 +44,16 @@ final class ServiceHealthBuilder {
             if (latest == null || entry.callId() > latest.callId()) latest = entry;
             if (entry.task().equals(Task.START)
                     || (entry.succeeded() && ArrivalMonitor.isResult(entry)))
-                lastGood = Math.max(lastGood, entry.lastChange());
+                lastStartOrPass = Math.max(lastStartOrPass, entry.lastChange());
         }
         if (latest == null || !ArrivalMonitor.isResult(latest)) return;
+        // Keeps the latest failure of all hosts. Secrets in the output of the check are masked.
         FailedCheck.of(resource.id(), host, latest, it -> Secrets.of(document).maskedIn(it))
                 .filter(it -> recorded.filter(other -> other.at().isAfter(it.at())).isEmpty())
                 .ifPresent(it -> recorded = Optional.of(it));
     }
 
+    /// Records that the VM has started, and that its service has not answered yet.
     void await(ServiceWait wait) {
         serviceWait = Optional.of(wait);
     }
@@ -67,12 +72,10 @@ final class ServiceHealthBuilder {
                         .or(() -> noted)
                         .filter(it ->
                                 resource.meta(ServiceHealth.CHECK).isPresent()
-                                        || it.at().getEpochSecond() >= lastGood);
+                                        || it.at().getEpochSecond() >= lastStartOrPass);
         // The meta-attribute is stale if it differs from the result. It is never updated for a
         // clone instance, because all instances share it.
-        return new ServiceHealth(
-                failure,
-                resource.id().equals(resource.baseId()) && !failure.equals(noted),
-                serviceWait);
+        boolean isNoteStale = resource.id().equals(resource.baseId()) && !failure.equals(noted);
+        return new ServiceHealth(failure, isNoteStale, serviceWait);
     }
 }

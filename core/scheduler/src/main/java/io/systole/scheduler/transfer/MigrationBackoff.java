@@ -24,11 +24,13 @@ import java.util.Optional;
 /// another target is tried. A failed operation without the number counts as one failure. An attempt does not count if `systoled`
 /// has aborted it, for other work or on request.
 public record MigrationBackoff(OperationHistories status, InventoryBuilder inventoryBuilder) {
-    /// Returns the targets to which the last migration has failed, in natural name order. The end of each pause is recorded as an
-    /// instant at which results may change.
+    /// Returns the targets to which the last migration has failed, in natural name order. The end of each backoff is passed
+    /// to the inventory, so that the scheduler is called again then. Times in a `long` are epoch seconds, and 0 means
+    /// never.
     ///
     /// @param name the resource's name in the histories
     public List<AvoidedTarget> of(Primitive resource, String name) {
+        // Most resources have neither a migration nor a failure in their histories.
         if (status.isUneventful(name)) return List.of();
         var options = MigrationOptions.of(resource);
         var failed = new ArrayList<AvoidedTarget>();
@@ -39,15 +41,15 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
                     all.isEmpty()
                             ? all
                             : all.stream().filter(it -> it.goesTo(target.name().value())).toList();
-            long last = lastFailure(name, target, attempts);
-            if (last <= 0 || lastSuccess(attempts) > last) continue;
+            long failedAt = lastFailure(name, target, attempts);
+            if (failedAt <= 0 || lastSuccess(attempts) > failedAt) continue;
             Optional<HistoryEntry> start = lastStart(name);
             long started = start.map(HistoryEntry::lastChange).orElse(0L);
-            boolean wasRestarted = started >= last && isPostCopy(resource);
+            boolean wasRestarted = started >= failedAt && isPostCopy(resource);
             // A start after the failure ends the backoff, except under post-copy. There the backoff
             // begins when that start has ended.
-            if (started > last && !wasRestarted) continue;
-            long since = wasRestarted ? start.orElseThrow().end() : last;
+            if (started > failedAt && !wasRestarted) continue;
+            long since = wasRestarted ? start.orElseThrow().end() : failedAt;
             Optional<RecordedMigration> latest =
                     attempts.stream()
                             .filter(RecordedMigration::hasFailed)
@@ -60,7 +62,8 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
                             ? notedFailures(latest.get().entry()) - 1
                             : failures(name, target, attempts);
             if (failures <= 0) continue;
-            // The backoff had ended when the aborted attempt began.
+            // An aborted attempt starts no new backoff, and the earlier one had ended when that
+            // attempt began.
             Instant until =
                     wasAborted
                             ? latest.get().entry().began()
@@ -73,10 +76,10 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
                             failures,
                             until,
                             isOver,
-                            lastSuccess(all) > last,
+                            /* hasMigratedSince= */ lastSuccess(all) > failedAt,
                             wasRestarted,
-                            latest.filter(_ -> !wasAborted).map(RecordedMigration::entry),
-                            RetainedMigrationError.of(
+                            /* lastFailure= */ latest.filter(_ -> !wasAborted).map(RecordedMigration::entry),
+                            /* lastingError= */ RetainedMigrationError.of(
                                     inventoryBuilder.cib().root(),
                                     status,
                                     name,
@@ -85,8 +88,8 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
         return List.copyOf(failed);
     }
 
-    /// A failed post-copy migration causes a restart. If that ended the backoff, the next failure and restart would follow at
-    /// once.
+    /// Whether the resource migrates with post-copy. A failure of such a migration causes a restart. If that restart ended
+    /// the backoff, the next failure and restart would follow at once.
     private boolean isPostCopy(Primitive resource) {
         return TransferMode.of(inventoryBuilder.parameters(resource, Optional.empty()))
                 == TransferMode.POST_COPY;
@@ -100,6 +103,7 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
         return backOff.compareTo(options.longestBackOff()) < 0 ? backOff : options.longestBackOff();
     }
 
+    /// Returns how many migrations to the target have failed in a row: the highest number in any note, and at least 1.
     private int failures(String name, Node target, List<RecordedMigration> attempts) {
         int failures = 1;
         for (RecordedMigration attempt : attempts)

@@ -22,9 +22,12 @@ import java.util.function.Function;
 final class StepRemoval {
     private final Situation situation;
     private final TransitionGraph graph;
+    /// Finds the resource of a step, and the *copies* of a resource: the nodes where it runs or will run.
     private final ResourceCopies copies;
+    /// By the id of a step, the steps that wait for it.
     private final Map<Integer, List<Step>> waiters = new HashMap<>();
     private final Map<Resource, List<Step>> byTopResource = new HashMap<>();
+    /// The ids of the fencings and recoveries, and of all steps that the recoveries wait for.
     private final BitSet indispensable;
 
     StepRemoval(Situation situation, TransitionGraph graph) {
@@ -35,6 +38,7 @@ final class StepRemoval {
         var inputs = new HashMap<Integer, List<Step>>();
         for (Synapse synapse : graph.synapses()) {
             Step step = synapse.step();
+            // The inputs of a fencing are left out, so that they remain removable.
             if (!fences(step))
                 inputs.put(
                         step.id(),
@@ -61,6 +65,7 @@ final class StepRemoval {
         return !indispensable.get(step.id());
     }
 
+    /// Returns the graph without these steps, and without all that [#removedWith] leads to.
     TransitionGraph without(List<Step> offending) {
         BitSet removed = reachable(offending, this::removedWith);
         var synapses = new ArrayList<Synapse>();
@@ -72,6 +77,7 @@ final class StepRemoval {
         return new TransitionGraph(graph.header(), synapses, graph.hopeless());
     }
 
+    /// Returns the removable steps that wait for this step, or only prepare it.
     private List<Step> removedWith(Step step) {
         var more = new ArrayList<>(waiters.getOrDefault(step.id(), List.of()));
         for (Step other :

@@ -8,9 +8,10 @@ import java.util.Optional;
 
 /// A finding of an [Audit]: the interruptions that have the same resource as their root cause, collected over all hosts.
 ///
+/// @param event     what was simulated for each host: its drain, its loss or its return
 /// @param root      the resource that is the root cause, without an instance number
-/// @param because   the causes, for the first of the resources
-/// @param cause     the causes without the event itself
+/// @param because   the causes of the interruption of the first of the resources, as text
+/// @param cause     like `because`, but without the event itself
 /// @param rules     the constraints through which the root's interruption spreads to the other resources
 /// @param hosts     the hosts whose drain or loss causes the interruptions
 /// @param resources the resources that would be interrupted
@@ -37,6 +38,8 @@ public record AuditFinding(
         DOWN
     }
 
+    /// Sorts by the effect, the worst first. With the same effect, a drain or loss comes before a return, and then the
+    /// finding with more resources and more hosts.
     static final Comparator<AuditFinding> WORST_FIRST =
             Comparator.comparing(AuditFinding::effect)
                     .thenComparing(finding -> finding.event() != HostScenario.RETURNED)

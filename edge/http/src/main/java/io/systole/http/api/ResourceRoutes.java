@@ -30,6 +30,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// The API routes that act on a single resource: move, start, stop, clean up, pin and so on.
+///
+/// @param questions runs the expensive work, such as the search for the best host
 record ResourceRoutes(
         Cluster cluster, ClusterFeed feed, RequestSubmitter changes, QueryExecutor questions) {
     private static final String RESOURCE = "/v1/resources/";
@@ -63,11 +65,11 @@ record ResourceRoutes(
                 action(
                         "unmanage",
                         "Let the cluster only observe a resource",
-                        it -> new ManageResource(it, false)),
+                        it -> new ManageResource(it, /* isManaged= */ false)),
                 action(
                         "manage",
                         "Let the cluster act on it again",
-                        it -> new ManageResource(it, true)),
+                        it -> new ManageResource(it, /* isManaged= */ true)),
                 Route.change(
                                 Verb.POST,
                                 RESOURCE + "{id}/cleanup",
@@ -89,6 +91,7 @@ record ResourceRoutes(
                         .with(ACCEPT));
     }
 
+    /// @param status the HTTP status for an unknown name: 404 if it is part of the path, 422 if it is in the body
     private static String validatedVm(int status, Element document, String name) {
         return NameValidator.name(status, "VM", name, NameLookup.movable(document));
     }
@@ -134,13 +137,13 @@ record ResourceRoutes(
                         summary,
                         call -> {
                             String id = validatedResource(call);
-                            changes.submit(call, request.apply(id), unlessRefused(call));
+                            changes.submit(call, request.apply(id), acceptedUnlessRefused(call));
                             return new Accepted(RESOURCE + id);
                         })
                 .with(ACCEPT);
     }
 
-    private static Outages unlessRefused(ApiRequest call) {
+    private static Outages acceptedUnlessRefused(ApiRequest call) {
         return Outages.accepted(call.query(ACCEPT).filter("false"::equals).isEmpty());
     }
 
@@ -161,6 +164,7 @@ record ResourceRoutes(
                     .ifPresent(risk -> {
                         throw Refusal.needsConsent("It could start a VM twice", risk);
                     });
+        // A clean-up aborts the transition, which could break a running migration.
         changes.checkMigrations(call);
         RequestSubmitter.check(
                 host.map(it -> cluster.cleanUp(id, it)).orElseGet(() -> cluster.cleanUp(id)));
@@ -181,13 +185,13 @@ record ResourceRoutes(
                     case PIN -> new PinResource(vm, host, wanted.until());
                     case AVOID -> new AvoidResource(vm, host, wanted.until());
                 },
-                unlessRefused(call));
+                acceptedUnlessRefused(call));
         return new Accepted(RESOURCE + vm);
     }
 
     private ApiResponse unpin(ApiRequest call) throws InterruptedException {
         String vm = validatedVm(404, feed.latest().document(), call.pathParameter("vm"));
-        changes.submit(call, new UnpinResource(vm), unlessRefused(call));
+        changes.submit(call, new UnpinResource(vm), acceptedUnlessRefused(call));
         return new Accepted(RESOURCE + vm);
     }
 }

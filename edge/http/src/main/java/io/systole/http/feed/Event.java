@@ -37,6 +37,8 @@ public sealed interface Event {
     }
 
     /// The status without its hosts and resources. It is the last event for each version of the CIB.
+    ///
+    /// @param index the version of the CIB
     record State(
             String index,
             Instant at,
@@ -86,6 +88,12 @@ public sealed interface Event {
     record News(Instant at, String sentence) implements Event {}
 
     /// The progress of a live migration. This event is soon outdated, so it has no id from which a client could resume.
+    ///
+    /// @param share how much of the memory is copied, from 0 to 1
+    /// @param rate in bytes per second
+    /// @param left the estimated seconds to the end
+    /// @param round QEMU's iteration, once the first pass over the memory is over
+    /// @param throttle by how many percent the guest's CPUs are slowed down
     record Progress(
             String resource,
             Optional<Double> share,

@@ -69,6 +69,8 @@ public final class Json {
                 map.forEach((name, it) -> member(name.toString(), it, out));
                 out.writeEndObject();
             }
+            // A list of scalars stays on one line. `List.toString` gives `[a, b]`, which is valid
+            // JSON.
             case Collection<?> list
                     when out.getPrettyPrinter() != null
                             && list.stream().noneMatch(Json::isComposite) ->

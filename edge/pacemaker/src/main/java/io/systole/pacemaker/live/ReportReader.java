@@ -69,19 +69,20 @@ public final class ReportReader {
         var values = new TreeMap<String, Map<String, String>>();
         try {
             for (ReportType<?> type : Stream.concat(types.stream(), Stream.of(further)).toList()) {
-                // That a daemon has ended matters only for its reports, so this query is saved if
-                // there are none.
+                // `ENDED` says that a host's `systoled` has ended. That matters only for judging
+                // its reports, so the query is skipped if the types before it had no values.
                 if (type.equals(HostSignals.ENDED)
                         && values.values().stream().allMatch(Map::isEmpty)) continue;
                 values.put(type.attribute(), tools.attribute(type.attribute()));
             }
-            return new ReportAttributes(values, Optional.empty());
+            return new ReportAttributes(values, /* error= */ Optional.empty());
         } catch (ToolException failure) {
             return ReportAttributes.unreadable(failure.getMessage());
         }
     }
 
-    /// Returns the reports that each snapshot has.
+    /// Returns the reports that are part of each snapshot. If they can't be read or the CIB may be out of date, that
+    /// problem is reported in place of the hosts' failing tasks.
     ///
     /// @param connectionProblem why the CIB may be out of date
     public DaemonReports reports(Element document, Optional<String> connectionProblem) {
@@ -93,20 +94,21 @@ public final class ReportReader {
                         HostSignals.ENDED,
                         HostSignals.SCHEDULER);
         Instant now = clock.instant();
-        Optional<TaskFailure> unknown =
+        Optional<TaskFailure> readFailure =
                 connectionProblem
                         .map(it -> TaskFailure.ofConnection(it, ADVICE))
                         .or(() -> all.error().map(it -> TaskFailure.ofReports(it, ADVICE)));
         return DaemonReports.ofHosts(
                 new PrecheckReports(all, document, now).combined(lastRequest),
                 all.passedOn(),
-                unknown.map(List::of).orElseGet(() -> FailureReports.of(all, document, now)));
+                readFailure.map(List::of).orElseGet(() -> FailureReports.of(all, document, now)));
     }
 
     public PrecheckReports precheckReports(Element document) {
         return new PrecheckReports(query(PRECHECKS), document, clock.instant());
     }
 
+    /// Returns the precheck results of all hosts, with how current they are compared with the last [#repeatPrechecks].
     public HostPrechecks prechecks(Element document) {
         return new PrecheckReports(
                         query(PRECHECKS, HostSignals.SCHEDULER), document, clock.instant())
@@ -118,9 +120,10 @@ public final class ReportReader {
         Instant began = clock.instant();
         try {
             if (requirePrecheckReports(document).current().findAny().isEmpty()) return;
+            // A request is a number in an attribute, above that of any earlier request.
             long number =
                     PrecheckReport.highestRequest(tools.reports(HostSignals.CHECK_REQUEST)) + 1;
-            var request = new Request(number, began, Optional.empty());
+            var request = new Request(number, began, /* error= */ Optional.empty());
             tools.publish(HostSignals.CHECK_REQUEST, number);
             Instant end = clock.instant().plus(ANSWER_TIMEOUT);
             do Thread.sleep(ANSWER_POLL);
@@ -130,7 +133,7 @@ public final class ReportReader {
         } catch (ToolException failure) {
             lastRequest =
                     new Request(
-                            0,
+                            /* number= */ 0,
                             clock.instant(),
                             Optional.of(failure.getMessage().replaceFirst("\\.$", "")));
         }

@@ -23,7 +23,11 @@ public final class ToolException extends Exception {
     private final Reason reason;
 
     public ToolException(Reason reason, String message) {
-        super(message, null, false, false);
+        super(
+                message,
+                /* cause= */ null,
+                /* enableSuppression= */ false,
+                /* writableStackTrace= */ false);
         this.reason = reason;
     }
 
