@@ -39,6 +39,10 @@ import java.util.stream.Stream;
 /// 5. Resources that can't start get no room.
 ///
 /// Finally [TargetRotation], [PostponedMigrations] and [AwaitedJobs] may change the best plan, provided that its cost does not rise.
+///
+/// Of a [CandidatePlan], `analysis()` is the whole plan with its interruptions, and `feasible()` leaves out the actions
+/// that could never begin. An *avoidable loss* is a resource that is interrupted or left down, but that another placement
+/// might spare.
 final class ReplanningLoop {
     static final int MAX_ROUNDS = 12;
 
@@ -57,6 +61,8 @@ final class ReplanningLoop {
         }
     }
 
+    /// @param planning makes one plan under the given holds
+    /// @param pacemakersPlacement computes the placement under the policy `pacemaker`; called only when needed
     ReplanningLoop(
             Situation situation,
             Constraints constraints,
@@ -90,9 +96,9 @@ final class ReplanningLoop {
         for (List<Hold> holds :
                 Stream.concat(Stream.of(all), all.stream().map(List::of)).distinct().toList()) {
             Holds others = plan.holds().without(holds.stream().map(Hold::resource).toList());
-            Result waiting = runRounds(planning.apply(others.with(holds, List.of())));
+            Result waiting = runRounds(planning.apply(others.with(holds, /* moreBans= */ List.of())));
             if (waiting.plan().holds().inPlace().containsAll(holds)
-                    && waiting.plan().cost().isNoHigherThan(plan.cost(), true)
+                    && waiting.plan().cost().isNoHigherThan(plan.cost(), /* mayDelayShutdown= */ true)
                     && waiting.plan().urgent().includesBesideShutdowns(plan.urgent()))
                 return withJobsAwaited(waiting);
         }
@@ -116,13 +122,13 @@ final class ReplanningLoop {
     private Result withTargetsInTurn(Result best) {
         List<Holds.Ban> bans = TargetRotation.bans(best.plan().feasible());
         while (!bans.isEmpty()) {
-            Holds holds = best.plan().holds().with(List.of(), bans);
+            Holds holds = best.plan().holds().with(/* more= */ List.of(), bans);
             if (holds.equals(best.plan().holds())) break;
             Result other = planCandidate(holds);
             List<Holds.Ban> useful = TargetRotation.usefulIn(other.plan().feasible(), bans);
             // If the bans keep a VM from migrating at all, try again without that VM's bans.
             if (useful.size() < bans.size()) bans = useful;
-            else if (other.plan().cost().isNoHigherThan(best.plan().cost(), false))
+            else if (other.plan().cost().isNoHigherThan(best.plan().cost(), /* mayDelayShutdown= */ false))
                 return withTargetsInTurn(other);
             else break;
         }
@@ -138,13 +144,13 @@ final class ReplanningLoop {
         Optional<Result> withRoom =
                 migrations
                         .forRoom(plan.cost().avoidableLosses())
-                        .map(holds -> cheapestFrom(standing.with(holds, List.of())))
+                        .map(holds -> cheapestFrom(standing.with(holds, /* moreBans= */ List.of())))
                         .filter(it -> it.plan().cost().isLowerThan(plan.cost()));
         if (withRoom.isPresent()) return withRoom.get();
         for (List<Hold> holds : migrations.forUrgentWork()) {
             // The new plan must cost no more and begin no other migration. It must also keep all
             // urgent work, unless a shutdown may wait for a repeated monitor.
-            Result postponed = runRounds(planning.apply(plan.holds().with(holds, List.of())));
+            Result postponed = runRounds(planning.apply(plan.holds().with(holds, /* moreBans= */ List.of())));
             if (postponed.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())
                     && (migrations.delaysShutdown()
                             || postponed.plan().urgent().includes(plan.urgent()))
@@ -155,6 +161,10 @@ final class ReplanningLoop {
         return best;
     }
 
+    /// Tries the candidates that follow Pacemaker's placement, for as long as that placement avoids a loss of the best
+    /// plan.
+    ///
+    /// @param first the plan of the very first round
     private Result withPacemakersPlacement(Result own, CandidatePlan first) {
         if (own.plan().cost().avoidableLosses().isEmpty()) return own;
         var placement = new PacemakerPlacement(pacemakersPlacement.get(), first.analysis());
@@ -182,7 +192,7 @@ final class ReplanningLoop {
                         .filter(it -> assignment.node(it).isEmpty())
                         .findFirst();
         if (down.isEmpty() || assignment.skippedMoves().isEmpty()) return withoutMoves;
-        var purpose = new DirectedMove.Spares(down.get(), true);
+        var purpose = new DirectedMove.Spares(down.get(), /* isDown= */ true);
         List<DirectedMove> moves =
                 assignment.skippedMoves().values().stream()
                         .distinct()
@@ -190,7 +200,7 @@ final class ReplanningLoop {
                         .toList();
         Result best =
                 withoutMoves.orCheaper(
-                        planCandidate(withoutMoves.plan().holds().with(moves, List.of())));
+                        planCandidate(withoutMoves.plan().holds().with(moves, /* moreBans= */ List.of())));
         if (!best.equals(withoutMoves) && moves.size() > 1)
             for (DirectedMove move : moves.stream().limit(MAX_SINGLE_MOVES).toList())
                 best =
@@ -199,7 +209,7 @@ final class ReplanningLoop {
                                         withoutMoves
                                                 .plan()
                                                 .holds()
-                                                .with(List.of(move), List.of())));
+                                                .with(List.of(move), /* moreBans= */ List.of())));
         return best;
     }
 

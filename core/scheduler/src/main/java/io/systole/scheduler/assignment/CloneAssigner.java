@@ -28,7 +28,11 @@ final class CloneAssigner {
     }
 
     /// Places the primaries of the clone, and then its instances. Returns empty, because a clone has no node of its own.
+    ///
+    /// @param wanted passed on to the primaries: a node that is taken if its score is as high as the best
+    /// @param mode   passed on to the primaries: whether their placement is final or tentative
     Optional<Node> assign(Clone clone, Optional<Node> wanted, AssignmentMode mode) {
+        // The clone is placed already, or a cycle of colocations has led back to it.
         if (!builder.isUnassigned(clone) || builder.isInAssignment(clone)) return Optional.empty();
         builder.begin(clone);
         if (clone.isPromotable() && !withPromotionScores.get(clone.index())) {
@@ -38,8 +42,11 @@ final class CloneAssigner {
         // The primaries are only placed here. Each instance applies the colocations itself.
         for (Colocation colocation : context.partners.thisWith(clone))
             context.assign(colocation.primary(), wanted, mode);
+        // These are the colocations in which the clone is the primary.
         for (Colocation colocation : context.partners.withThis(clone))
             addPreferences(clone, colocation);
+        // Record the scores for `--show-scores`, and sort the instances in the order in which they
+        // may choose their nodes.
         builder.noteScores(ScoreLine.Stage.CLONE, clone);
         builder.reorder(clone, MergeSort.sorted(builder.children(clone), context.instanceOrder()));
         instances.assign(
@@ -65,6 +72,7 @@ final class CloneAssigner {
     }
 
     private void chooseRoles(Clone clone) {
+        // Under `no-quorum-policy=freeze`, no instance is promoted without quorum.
         boolean frozen = context.isFrozen(Role.UNPROMOTED, Role.PROMOTED);
         RoleChoice.choose(
                 clone,

@@ -28,7 +28,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Turns the placement that the policy `pacemaker` would choose into fixed placements. `continuity` makes alternative plans with
-/// them, so that it can avoid the losses that Pacemaker would avoid.
+/// them, so that it can avoid the losses that Pacemaker would avoid. A *loss* is a resource that a plan interrupts or
+/// leaves down.
 ///
 /// Only the choice of nodes is taken over. Facts, actions and orders always come from `continuity`, for two reasons: Pacemaker's
 /// graph restarts a VM after a failed migration, and lacks the notes for the next plan that `continuity` stores in step numbers.
@@ -49,6 +50,7 @@ public final class PacemakerPlacement {
         this.situation = first.situation();
         this.constraints = first.constraints();
         this.own = first.assignment();
+        // Collect Pacemaker's nodes by the name of the resource, without its instance number.
         var byName = new HashMap<String, List<Node>>();
         for (Resource top : pacemakers.topLevel())
             top.forEachPrimitive(it ->
@@ -101,18 +103,18 @@ public final class PacemakerPlacement {
                         && own.isManaged(resource)
                         && activity.requestedRole() != Role.STOPPED
                         && activity.requiredNode().isEmpty();
-        if (isFree && node.stream().allMatch(it -> isOpen(resource, it))) nodes.put(resource, node);
+        if (isFree && node.stream().allMatch(it -> isAllowed(resource, it))) nodes.put(resource, node);
     }
 
     /// Whether `continuity` allows the node; unlike `pacemaker`, it considers unfit hosts and `on-drain`. For a VM that is down,
     /// a ban after a failed migration is ignored.
-    private boolean isOpen(Primitive resource, Node node) {
+    private boolean isAllowed(Primitive resource, Node node) {
         var scores = own.initialScores(resource);
         return own.of(node).isUsable()
                 && scores.has(node)
                 && !situation.of(resource).unfit().exclude(node)
                 && (!scores.of(node).isNegative()
-                        || (!isUp(resource)
+                        || (!isUpNow(resource)
                                 && scores.contributions(node).stream()
                                         .allMatch(it ->
                                                 !it.amount().isNegative()
@@ -122,7 +124,7 @@ public final class PacemakerPlacement {
     /// The losses of a plan that Pacemaker's placement avoids, the greatest first.
     public List<Primitive> spared(ImpactAnalysis plan, PlanCost cost) {
         return cost.avoidableLosses().stream()
-                .filter(it -> isDown(it, plan) ? target(it).isPresent() : keepsRunning(it))
+                .filter(it -> staysDown(it, plan) ? pacemakersNode(it).isPresent() : keepsRunning(it))
                 .toList();
     }
 
@@ -134,41 +136,43 @@ public final class PacemakerPlacement {
     public List<Holds> candidates(ImpactAnalysis best, PlanCost cost) {
         List<Primitive> spared = spared(best, cost);
         if (spared.isEmpty()) return List.of();
-        var purpose = new DirectedMove.Spares(spared.getFirst(), isDown(spared.getFirst(), best));
+        var purpose = new DirectedMove.Spares(spared.getFirst(), staysDown(spared.getFirst(), best));
         Holds forSpared = withDirectedMoves(own.holds(), withPrimaries(spared).stream(), purpose);
         Holds running =
                 withDirectedMoves(
                         forSpared, nodes.keySet().stream().filter(this::keepsRunning), purpose);
         Holds all =
                 withDirectedMoves(running, nodes.keySet().stream(), purpose)
-                        .with(List.of(), bansForUnplaced(purpose));
+                        .with(/* more= */ List.of(), bansForUnplaced(purpose));
         // A drain is no emergency: resources held on a node on standby may stay there.
         var waiting =
                 best.assignment().holds().inPlace().stream()
                         .filter(it -> situation.of(it.node()).standby())
                         .toList();
-        return Stream.of(forSpared.with(waiting, List.of()), running, all).distinct().toList();
+        return Stream.of(forSpared.with(waiting, /* moreBans= */ List.of()), running, all).distinct().toList();
     }
 
-    private static boolean isDown(Primitive resource, ImpactAnalysis best) {
+    /// Whether the plan has no node for the resource.
+    private static boolean staysDown(Primitive resource, ImpactAnalysis best) {
         return best.assignment().node(resource).isEmpty();
     }
 
-    private boolean isUp(Primitive resource) {
+    /// Whether the resource runs healthy on an online node before the plan.
+    private boolean isUpNow(Primitive resource) {
         var activity = situation.of(resource);
         return !activity.failed()
                 && activity.active().stream().anyMatch(it -> situation.of(it).online());
     }
 
-    private Optional<Node> target(Primitive resource) {
+    private Optional<Node> pacemakersNode(Primitive resource) {
         return nodes.getOrDefault(resource, Optional.empty());
     }
 
     /// Whether Pacemaker's placement lets the resource run on: it stays on its node, or can migrate to the new one.
     private boolean keepsRunning(Primitive resource) {
         var activity = situation.of(resource);
-        return isUp(resource)
-                && target(resource)
+        return isUpNow(resource)
+                && pacemakersNode(resource)
                         .filter(it -> activity.migratable() || activity.active().contains(it))
                         .isPresent();
     }
@@ -186,7 +190,7 @@ public final class PacemakerPlacement {
                     colocation.primary().primitives().stream()
                             .filter(it ->
                                     colocation.score().isNegative()
-                                            || target(it).equals(target(next)))
+                                            || pacemakersNode(it).equals(pacemakersNode(next)))
                             .forEach(open::add);
         }
         return found;
@@ -196,8 +200,8 @@ public final class PacemakerPlacement {
             Holds holds, Stream<Primitive> resources, DirectedMove.Purpose purpose) {
         var moves =
                 resources.flatMap(
-                        it -> target(it).map(node -> new DirectedMove(it, node, purpose)).stream());
-        return holds.with(moves.toList(), List.of());
+                        it -> pacemakersNode(it).map(node -> new DirectedMove(it, node, purpose)).stream());
+        return holds.with(moves.toList(), /* moreBans= */ List.of());
     }
 
     /// Returns bans for the resources to which Pacemaker gives no node. A running resource is banned only from its current node,
@@ -205,9 +209,9 @@ public final class PacemakerPlacement {
     private List<Holds.Ban> bansForUnplaced(DirectedMove.Spares purpose) {
         var bans = new ArrayList<Holds.Ban>();
         for (Primitive resource : nodes.keySet())
-            if (target(resource).isEmpty())
+            if (pacemakersNode(resource).isEmpty())
                 for (Node node :
-                        isUp(resource)
+                        isUpNow(resource)
                                 ? situation.of(resource).active()
                                 : situation.inventory().nodes())
                     bans.add(new Holds.Ban(resource, node, new BanReason.Displaced(purpose)));

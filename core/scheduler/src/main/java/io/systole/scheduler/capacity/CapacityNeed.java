@@ -26,6 +26,9 @@ final class CapacityNeed {
         this.needs = needs;
     }
 
+    /// Adds up the needs of the resources that are not placed yet. Those that are placed have taken their capacity already.
+    ///
+    /// @param needs returns the utilization of one primitive
     static Utilization of(
             List<Resource> together,
             Placements placements,
@@ -33,11 +36,11 @@ final class CapacityNeed {
         var need = new CapacityNeed(together, placements, needs);
         Utilization sum = Utilization.NONE;
         for (Resource resource : together)
-            if (placements.isUnassigned(resource)) sum = sum.plus(need.of(resource));
+            if (placements.isUnassigned(resource)) sum = sum.plus(need.needOf(resource));
         return sum;
     }
 
-    private Utilization of(Resource resource) {
+    private Utilization needOf(Resource resource) {
         return switch (resource) {
             case Primitive primitive -> needs.apply(primitive);
             case Group group -> ofGroup(group);
@@ -45,7 +48,7 @@ final class CapacityNeed {
             case Bundle bundle ->
                     bundle.replicas().isEmpty()
                             ? Utilization.NONE
-                            : of(bundle.replicas().getFirst().container());
+                            : needOf(bundle.replicas().getFirst().container());
         };
     }
 
@@ -63,17 +66,18 @@ final class CapacityNeed {
     }
 
     /// Counts one instance, because only one runs on the node. Counts none if the set already contains an instance of the clone.
+    /// If the set contains a member of a cloned group, counts the rest of that group.
     private Utilization ofClone(Clone clone) {
-        boolean found = false;
+        boolean hasInstance = false;
         for (Resource instance : placements.children(clone)) {
             if (contains(instance)) {
-                found = true;
+                hasInstance = true;
             } else if (instance instanceof Group group && containsMemberOf(group)) {
                 return ofGroup(group);
             }
         }
-        if (found || clone.children().isEmpty()) return Utilization.NONE;
-        return of(placements.children(clone).getFirst());
+        if (hasInstance || clone.children().isEmpty()) return Utilization.NONE;
+        return needOf(placements.children(clone).getFirst());
     }
 
     private boolean containsMemberOf(Group group) {

@@ -38,12 +38,14 @@ final class ConstraintTargets {
         for (Tag tag : configuration.tags()) tags.putIfAbsent(tag.id(), tag.references());
     }
 
+    /// Indexes the resource and its descendants by their ids, and by their names in the histories.
     private void enter(Resource resource, Situation situation) {
         resources.putIfAbsent(resource.id(), resource);
         situation.of(resource).historyId().ifPresent(id -> resources.putIfAbsent(id, resource));
         for (Resource child : resource.children()) enter(child, situation);
     }
 
+    /// Adds each primitive in the definition to the members of its template.
     private void enterTemplates(ResourceDefinition definition) {
         switch (definition) {
             case PrimitiveDefinition primitive ->

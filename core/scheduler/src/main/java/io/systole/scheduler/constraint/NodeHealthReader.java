@@ -21,7 +21,7 @@ final class NodeHealthReader {
         Health health = inventory.options().health();
         if (health.strategy() == HealthStrategy.NONE) return;
         for (Node node : inventory.nodes()) {
-            Score score = of(node, health);
+            Score score = healthScore(node, health);
             if (score.points() == 0) continue;
             for (Resource resource : inventory.topLevel()) {
                 if (score.isNegative() && resource.options().allowUnhealthyNodes()) continue;
@@ -29,15 +29,15 @@ final class NodeHealthReader {
                         new Location(
                                 "node-health",
                                 resource,
-                                Role.UNKNOWN,
+                                Role.UNKNOWN, // any role
                                 ResourceDiscovery.ALWAYS,
                                 List.of(new Location.NodeScore(node, score)),
-                                false));
+                                /* isStanding= */ false));
             }
         }
     }
 
-    private static Score of(Node node, Health health) {
+    private static Score healthScore(Node node, Health health) {
         Score sum = health.strategy() == HealthStrategy.PROGRESSIVE ? health.base() : Score.ZERO;
         for (var attribute : node.attributes().entrySet()) {
             if (!attribute.getKey().startsWith(ATTRIBUTE)) continue;

@@ -28,6 +28,7 @@ record EventOrders(PlanDraft draft, Situation situation) {
 
     /// Makes `then` wait for the completion of `first`. An order after a cloned group, or after a bundle with notifications,
     /// would otherwise wait only for its beginning.
+    /// This applies only between starts and promotions. The order is dropped if it would close a cycle (`YIELDS`).
     void awaitEnd(Event first, Event then) {
         if (first.resource() instanceof Primitive || !first.comesUp() || !then.comesUp()) return;
         var end = first.task().equals(Task.START) ? Task.RUNNING : Task.PROMOTED;

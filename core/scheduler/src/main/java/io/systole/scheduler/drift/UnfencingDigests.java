@@ -45,7 +45,7 @@ public final class UnfencingDigests {
         this.devices = devices(situation.inventory().topLevel());
     }
 
-    /// Returns the fence devices that support unfencing, in reverse tree order.
+    /// Returns the fence devices that support unfencing, in reverse tree order. The digests are recorded in this order.
     private static List<Primitive> devices(List<Resource> topLevel) {
         var found = new ArrayList<Primitive>();
         for (Resource resource : topLevel)
@@ -60,6 +60,8 @@ public final class UnfencingDigests {
                 || device.meta("provides").filter("unfencing"::equalsIgnoreCase).isPresent();
     }
 
+    /// Calculates the digests for the node, as a list of `DEVICE:AGENT:DIGEST,`. A node that was never unfenced has no
+    /// changes.
     public Summary of(Node node) {
         var pacemaker = situation.inventory().cib().pacemaker();
         var all = new StringBuilder();
@@ -74,7 +76,7 @@ public final class UnfencingDigests {
             secure.append(withoutSecrets).append(',');
             if (node.attribute(ALL).isPresent() && !isRecorded(node, ALL, name, digests.full()))
                 changes.add(
-                        new Change(device, full, isRecorded(node, SECURE, name, digests.secure())));
+                        new Change(device, full, /* onlySecrets= */ isRecorded(node, SECURE, name, digests.secure())));
         }
         return new Summary(all.toString(), secure.toString(), List.copyOf(changes));
     }

@@ -24,6 +24,8 @@ final class DisplayOrder {
         return instances;
     }
 
+    /// Whether Pacemaker would plan probes for the clone: it is not part of a bundle, probes are enabled, and a clean node
+    /// is online.
     private static boolean isProbed(Clone clone, Situation situation, Assignment assignment) {
         if (clone.parent().filter(Bundle.class::isInstance).isPresent()) return false;
         if (!situation.inventory().options().startupProbes()) return false;

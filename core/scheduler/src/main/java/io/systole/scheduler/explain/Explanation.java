@@ -53,6 +53,7 @@ public final class Explanation {
     private final List<ImpactAnalysis> rounds;
     private @Nullable DecidedPlan decided;
 
+    /// @param analysis the final plan, with its interruptions
     /// @param rounds the plans of all planning rounds of this decision, in order
     /// @param neverBegun supplies the actions that would wait for one another forever; called only when needed
     public Explanation(
@@ -87,10 +88,10 @@ public final class Explanation {
     /// Returns the configuration changes of running resources that the plan ignores, because only secrets differ, and secrets may
     /// be masked in the CIB. The wording is that of `crm_simulate`.
     public List<String> maskedChanges() {
-        return drift.secretChanges().stream().distinct().map(Explanation::describe).toList();
+        return drift.secretChanges().stream().distinct().map(Explanation::secretChangeText).toList();
     }
 
-    private static String describe(SecretChange change) {
+    private static String secretChangeText(SecretChange change) {
         var entry = change.entry();
         return "Only 'private' parameters to %s-interval %s for %s on %s changed: %s"
                 .formatted(
@@ -140,6 +141,7 @@ public final class Explanation {
         return Collections.unmodifiableMap(causes);
     }
 
+    /// Returns the plan in the form in which causes are searched. It is built on first use.
     private DecidedPlan decided() {
         DecidedPlan known = decided;
         if (known == null) {
@@ -156,6 +158,9 @@ public final class Explanation {
         var search = new CauseSearch(decided());
         var causes = new ArrayList<>(search.of(primitive));
         causes.addAll(search.delays(primitive));
+        // Under `on-change=keep` a monitor looks for the resource with its changed parameters. If
+        // the monitor has not found it, that is the first thing to say, unless the monitor is due
+        // again.
         var inconclusive =
                 situation
                         .of(primitive)
@@ -169,11 +174,11 @@ public final class Explanation {
                             .get()
                             .rejection()
                             .<Reason>map(words -> new Reason.ChangeRejected(name, words))
-                            .orElseGet(() -> new Reason.ChangeKept(name, false))
+                            .orElseGet(() -> new Reason.ChangeKept(name, /* confirmed= */ false))
                             .asLeaf());
         else if (drift.isReplaced(primitive)) causes.add(new Reason.ChangeNotKept(name).asLeaf());
         else if (drift.needsChangeMonitor(primitive) && !decided().outcome(primitive).disturbed())
-            causes.add(new Reason.ChangeKept(name, false).asLeaf());
+            causes.add(new Reason.ChangeKept(name, /* confirmed= */ false).asLeaf());
         causes.addAll(new ApparentObstacles(decided()).of(primitive));
         for (UnconfirmedFailure failure : situation.unconfirmedFailures())
             if (failure.resource() == primitive
@@ -181,6 +186,8 @@ public final class Explanation {
                             instanceof UnconfirmedFailureState.Open open)
                 causes.addFirst(
                         new Reason.AskedAgain(open.resource(), open.node(), open.words()).asLeaf());
+        // A failed service check comes first, unless the plan changes a resource that has not
+        // failed: then the cause of that change matters more.
         var activity = situation.of(primitive);
         activity.health()
                 .failure()
@@ -190,6 +197,7 @@ public final class Explanation {
                         decided().outcome(primitive).change().isEmpty() || activity.failed()
                                 ? causes::addFirst
                                 : causes::add);
+        // The operator's `--reason` is added, unless a cause already names a request.
         if (Cause.reasons(causes).stream().noneMatch(Reason.Requested.class::isInstance))
             primitive
                     .meta(LocationOrigins.NOTE)
@@ -206,7 +214,8 @@ public final class Explanation {
                 .filter(it -> !it.isRemoved() || situation.of(it).isActive());
     }
 
-    /// Returns the primitives that have this name, or belong to a group, clone or bundle of this name.
+    /// Returns the primitives that have this name, or belong to a group, clone or bundle of this name. Surplus clone
+    /// instances are left out unless they are still active.
     private Stream<Primitive> primitives(String name) {
         return situation.inventory().all().stream()
                 .filter(it -> it.id().equals(name) || it.baseId().equals(name))
@@ -273,12 +282,12 @@ public final class Explanation {
                 primitive ->
                         known.computeIfAbsent(
                                 primitive, it -> Cause.inBrief(new CauseSearch(decided()).of(it))),
-                this::describe);
+                this::holdText);
     }
 
     /// Describes a hold. A hold that itself prevents an interruption is described by the causes of that interruption. Any other
     /// hold, such as one that follows from another, is described by its own reason.
-    private String describe(Hold hold) {
+    private String holdText(Hold hold) {
         var causes = new CauseSearch(decided()).kept(hold.resource()).getFirst().because();
         return hold.reason() instanceof HoldReason.Spares && !causes.isEmpty()
                 ? Cause.inBrief(causes)
@@ -296,20 +305,22 @@ public final class Explanation {
     }
 
     private boolean isUnexpected(Primitive primitive) {
+        // A planned change of the resource never begins.
         if (decided().waits.affects(primitive)) return true;
+        // The recovery of a failed resource is an interruption, but an expected one.
         var verb = decided().outcome(primitive).change().map(ResourceChange::verb);
         if (verb.filter(it -> it.interrupts() && it != ResourceChange.Verb.RECOVER).isEmpty())
             return false;
         return primitive.isMigratable()
-                || analysis.possibleCauses(primitive, false).anyMatch(Primitive::isMigratable);
+                || analysis.possibleCauses(primitive, /* widely= */ false).anyMatch(Primitive::isMigratable);
     }
 
     /// Returns every score that placement used, in the order of use and in the format of `crm_simulate`.
     public List<String> scores() {
-        return assignment.scoreLines().stream().map(Explanation::describe).toList();
+        return assignment.scoreLines().stream().map(Explanation::scoreText).toList();
     }
 
-    private static String describe(ScoreLine line) {
+    private static String scoreText(ScoreLine line) {
         return switch (line) {
             case ScoreLine.Allocation(var stage, var resource, var node, var score) ->
                     "pcmk__%s_assign: %s allocation score on %s: %s"
@@ -326,10 +337,10 @@ public final class Explanation {
 
     /// Returns the lines that show each node's capacity, what resources take of it, and what remains.
     public List<String> utilization() {
-        return assignment.utilizationLines().stream().map(Explanation::describe).toList();
+        return assignment.utilizationLines().stream().map(Explanation::utilizationText).toList();
     }
 
-    private static String describe(UtilizationLine line) {
+    private static String utilizationText(UtilizationLine line) {
         return switch (line) {
             case UtilizationLine.Original(var node, var capacity) ->
                     "Original: " + node.name() + " capacity:" + amounts(capacity);

@@ -20,7 +20,7 @@ record NodeChoiceExplainer(DecidedPlan decided) {
             if (!node.isClusterNode() && !scores.has(node)) continue;
             boolean chosen = place.filter(node::equals).isPresent();
             List<Cause> obstacles =
-                    chosen ? List.of() : obstacles(primitive, node, new CauseSearch(decided, 1));
+                    chosen ? List.of() : obstacles(primitive, node, new CauseSearch(decided, /* maxDepth= */ 1));
             var parts = ScorePart.of(scores, node);
             standings.add(new NodeRating(node.name(), chosen, scores.of(node), parts, obstacles));
         }
@@ -31,6 +31,8 @@ record NodeChoiceExplainer(DecidedPlan decided) {
         return new NodeChoice(primitive.id(), place.map(Node::name), standings);
     }
 
+    /// Returns what keeps the resource off the node. If placement has chosen this node, the obstacle is whatever keeps the
+    /// resource from going there or staying there.
     private List<Cause> obstacles(Primitive primitive, Node node, CauseSearch search) {
         if (!decided.isPlaced(primitive, node)) return search.against(primitive, node);
         var why = new CauseSearch(decided).of(primitive);
@@ -41,11 +43,11 @@ record NodeChoiceExplainer(DecidedPlan decided) {
 
     /// Answers `why-not` for the resource with exactly this id. If there is none, answers for the instances with this base id.
     Optional<WhyNot> whyNot(String name, Node node) {
-        var copy = decided.inventory.all().stream().filter(it -> it.baseId().equals(name));
+        var withBaseId = decided.inventory.all().stream().filter(it -> it.baseId().equals(name));
         var exact = decided.inventory.resource(name).map(NamedInstances::of);
-        return exact.or(() -> copy.findFirst().map(it -> NamedInstances.of(it, name)))
+        return exact.or(() -> withBaseId.findFirst().map(it -> NamedInstances.of(it, name)))
                 .filter(named -> !named.all().isEmpty())
-                .map(named -> named.isMany() ? ofCopies(named, node) : ofMembers(named, node));
+                .map(named -> named.isMany() ? ofInstances(named, node) : ofMembers(named, node));
     }
 
     /// Answers `why-not` for a group, by explaining the first member that will not run on the node.
@@ -57,13 +59,14 @@ record NodeChoiceExplainer(DecidedPlan decided) {
                 .orElseGet(() -> answer(named.name(), named.all().getFirst(), node));
     }
 
+    /// Answers `why-not` for one primitive. Causes are given only if it does not end up on the node.
     private WhyNot answer(String name, Primitive primitive, Node node) {
         Outcome outcome = decided.outcome(primitive);
-        boolean ends = outcome.after().contains(node.name());
-        Verdict verdict = ends ? Verdict.COMES : Verdict.STAYS_AWAY;
-        if (outcome.before().contains(node.name())) verdict = ends ? Verdict.STAYS : Verdict.LEAVES;
+        boolean endsThere = outcome.after().contains(node.name());
+        Verdict verdict = endsThere ? Verdict.COMES : Verdict.STAYS_AWAY;
+        if (outcome.before().contains(node.name())) verdict = endsThere ? Verdict.STAYS : Verdict.LEAVES;
         var found = new ArrayList<Cause>();
-        if (!ends) {
+        if (!endsThere) {
             found.addAll(obstacles(primitive, node, new CauseSearch(decided)));
             found.addAll(new ApparentObstacles(decided).of(primitive));
         }
@@ -75,10 +78,11 @@ record NodeChoiceExplainer(DecidedPlan decided) {
                 found);
     }
 
-    private WhyNot ofCopies(NamedInstances copies, Node node) {
+    /// Answers `why-not` for a clone: by the instance that is assigned to the node, or else for all instances together.
+    private WhyNot ofInstances(NamedInstances copies, Node node) {
         for (Primitive copy : copies.all())
             if (decided.isPlaced(copy, node)) return answer(copies.name(), copy, node);
-        boolean there =
+        boolean isThereNow =
                 copies.all().stream()
                         .anyMatch(copy -> decided.situation.of(copy).active().contains(node));
         var places =
@@ -94,7 +98,7 @@ record NodeChoiceExplainer(DecidedPlan decided) {
         return new WhyNot(
                 copies.name(),
                 node.name(),
-                there ? Verdict.LEAVES : Verdict.STAYS_AWAY,
+                isThereNow ? Verdict.LEAVES : Verdict.STAYS_AWAY,
                 Optional.of(what),
                 new NodeObstacles(new CauseSearch(decided), decided).of(copies, node));
     }

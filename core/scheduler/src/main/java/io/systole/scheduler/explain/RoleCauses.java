@@ -33,14 +33,17 @@ final class RoleCauses {
     /// quorum, the state of the node, a failure, a ticket, a colocation or a negative score. If nothing does, another instance had the
     /// higher score.
     List<Cause> of(Primitive instance, Clone clone, Node node) {
+        // An unmanaged instance, or one in doubt, keeps whatever role it has.
         if (decided.isLeftAlone(instance)) return own.of(instance);
-        if (assignment.nextRole(instance) == Role.PROMOTED) return scores(instance, node);
+        if (assignment.nextRole(instance) == Role.PROMOTED) return scoreCauses(instance, node);
         if (instance.targetRole() == Role.UNPROMOTED)
             return OwnCauses.setting(instance, "target-role");
         if (clone.copies().promotedMax() == 0)
             return List.of(
                     new Reason.Setting(Optional.of(clone.configuredId()), "promoted-max", "0")
                             .asLeaf());
+        // The scores alone would move the promoted role here, but `continuity` interrupts nothing
+        // for a mere preference.
         var skipped =
                 clone.primitives().stream()
                         .flatMap(it -> decided.skippedMove(it).stream())
@@ -55,16 +58,19 @@ final class RoleCauses {
                 .missingPromotionTicket(clone)
                 .ifPresent(ticket -> found.add(own.ticket(clone, ticket)));
         var obstacles = new NodeObstacles(search, decided);
+        // A primary that is already part of this chain of causes is skipped, to avoid a circle.
         for (Colocation colocation : decided.index.primaries(instance))
             if (colocation.dependentRole() == Role.PROMOTED
                     && colocation.score().isMandatory()
                     && !search.isOnPath(colocation.primary(), node))
                 found.addAll(obstacles.primary(clone, node, colocation));
-        if (rank(instance).isNegative()) {
-            scores(instance, node).stream()
+        if (finalScore(instance).isNegative()) {
+            scoreCauses(instance, node).stream()
                     .filter(it -> speaksAgainst(it.reason()))
                     .forEach(found::add);
             if (found.isEmpty()) found.addAll(obstacles.bans(clone, node));
+            // A location rules out this node, and no instance is promoted at all. So the answer
+            // also says why other nodes are out of service.
             if (found.stream().anyMatch(it -> it.reason() instanceof Reason.PromotionLocation)
                     && assignment.nextRole(clone) != Role.PROMOTED)
                 for (Node other : decided.nodesFor(instance)) found.addAll(search.unfit(other));
@@ -77,7 +83,7 @@ final class RoleCauses {
                                         && assignment.node(it).isPresent())
                         .findFirst();
         return rival.map(it -> List.of(outranked(instance, clone, node, it)))
-                .orElseGet(() -> scores(instance, node));
+                .orElseGet(() -> scoreCauses(instance, node));
     }
 
     private static boolean speaksAgainst(Reason reason) {
@@ -91,22 +97,22 @@ final class RoleCauses {
     private Cause outranked(Primitive instance, Clone clone, Node node, Primitive rival) {
         Node other = assignment.node(rival).orElseThrow();
         var why = new ArrayList<>(search.kept(rival));
-        why.addAll(scores(rival, other));
-        why.addAll(scores(instance, node));
+        why.addAll(scoreCauses(rival, other));
+        why.addAll(scoreCauses(instance, node));
         var wanted = ScorePart.positiveConstraints(assignment.scores(clone), other);
         if (!wanted.isEmpty())
             why.add(
-                    new Reason.Stays(clone.baseId(), other.name(), wanted, true)
+                    new Reason.Stays(clone.baseId(), other.name(), wanted, /* hasChoice= */ true)
                             .causedBy(new LocationOrigins(decided).of(wanted, other)));
         String name = clone.configuredId();
         int most = clone.copies().promotedMax();
-        Score best = rank(rival);
-        return new Reason.Outranked(name, node.name(), other.name(), rank(instance), best, most)
+        Score best = finalScore(rival);
+        return new Reason.Outranked(name, node.name(), other.name(), finalScore(instance), best, most)
                 .causedBy(why);
     }
 
     /// Returns the agent's promotion scores and the locations for the promoted role.
-    private List<Cause> scores(Primitive instance, Node node) {
+    private List<Cause> scoreCauses(Primitive instance, Node node) {
         var found = new ArrayList<Cause>();
         Resource whole = instance.parent().orElse(null) instanceof Group group ? group : instance;
         var reported =
@@ -153,7 +159,7 @@ final class RoleCauses {
     }
 
     /// Returns the final promotion score, by which the instances were sorted.
-    private Score rank(Primitive instance) {
+    private Score finalScore(Primitive instance) {
         for (ScoreLine line : assignment.scoreLines().reversed())
             if (line instanceof ScoreLine.Promotion it
                     && instance.lineage().contains(it.instance())) return it.score();

@@ -9,6 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Explains why a resource stays on its node, and which preferences for other nodes have no effect. A part of [CauseSearch].
+///
+/// A [ScorePart] is one contribution to a node's score, such as a constraint or stickiness. Constraints are named only for
+/// a *unique* resource, one that is not an interchangeable instance of an anonymous clone.
 final class StayCauses {
     private final CauseSearch search;
     private final DecidedPlan decided;
@@ -24,6 +27,7 @@ final class StayCauses {
     /// outweighed. If there are none, returns the plain reason that the resource stays.
     List<Cause> of(Primitive primitive, Node node) {
         var found = new ArrayList<Cause>();
+        // Each preference for another node is followed by what keeps the resource off that node.
         for (Reason.InVain it : preferredElsewhere(primitive, node))
             found.add(
                     it.causedBy(
@@ -34,6 +38,7 @@ final class StayCauses {
         var parts = ScorePart.of(scores, node);
         var against =
                 parts.stream().filter(it -> it.isConstraint() && it.points().isNegative()).toList();
+        // Constraints speak against this node, but the positive parts of its score outweigh them.
         if (primitive.isUnique() && !against.isEmpty() && !scores.of(node).isNegative())
             found.add(
                     new Reason.Overruled(
@@ -46,20 +51,20 @@ final class StayCauses {
                                                     .toList()))
                             .asLeaf());
         if (!found.isEmpty()) return found;
-        List<ScorePart> wanted =
+        List<ScorePart> favouring =
                 primitive.isUnique() ? ScorePart.positiveConstraints(scores, node) : List.of();
-        var others =
+        var otherUsableNodes =
                 scores.nodes().stream().filter(it -> it != node && assignment.of(it).isUsable());
         // The scores of a resource with a parent or a colocation may exclude nodes only because its
         // partners are not there. So they don't prove that no other node could run it.
         boolean followsOthers =
                 primitive.parent().isPresent() || !decided.index.primaries(primitive).isEmpty();
-        boolean hasChoice = followsOthers || others.anyMatch(it -> !scores.of(it).isNegative());
-        var stays = new Reason.Stays(primitive.plainName(), node.name(), wanted, hasChoice);
+        boolean hasChoice = followsOthers || otherUsableNodes.anyMatch(it -> !scores.of(it).isNegative());
+        var stays = new Reason.Stays(primitive.plainName(), node.name(), favouring, hasChoice);
         return List.of(
                 stays.causedBy(
                         new NodeObstacles(search, decided)
-                                .originsOfPoints(leader(primitive), wanted, node)));
+                                .originsOfPoints(leader(primitive), favouring, node)));
     }
 
     /// Returns a reason for each node that constraints favour over this one.

@@ -23,12 +23,15 @@ public final class ControllerGraph {
     private static final Duration SOON = Duration.ofSeconds(2);
 
     private final String featureSet;
+    /// Maps each step's plain number to the number that includes its notes.
     private final Map<Integer, Integer> numbersWithNotes = new LinkedHashMap<>();
 
     private ControllerGraph(String featureSet) {
         this.featureSet = featureSet;
     }
 
+    /// Returns the graph with the notes in its step numbers, and with the controller's version and transition number.
+    ///
     /// @param transition the number of the transition
     /// @param featureSet the version of the controller
     public static TransitionGraph of(TransitionGraph graph, int transition, String featureSet) {
@@ -48,6 +51,8 @@ public final class ControllerGraph {
                         .orElse(soon);
         var header = new LinkedHashMap<>(graph.header());
         header.put("recheck-by", Long.toString(Math.min(requested, soon)));
+        // A synapse is a step with its inputs. The fencings are copied first, then the others, and
+        // all are renumbered.
         var synapses = new ArrayList<Synapse>(graph.synapses().size());
         for (boolean fences : new boolean[] {true, false})
             for (Synapse synapse : graph.synapses())

@@ -18,9 +18,11 @@ final class GraphHeader {
                 options.raw("fencing-timeout")
                         .or(() -> options.raw("stonith-timeout"))
                         .orElse("60s"));
+        // The controller adds these offsets to the fail count after a failed stop or start.
         header.put("failed-stop-offset", "INFINITY");
         header.put("failed-start-offset", options.startFailureIsFatal() ? "INFINITY" : "1");
         header.put("batch-limit", options.raw("batch-limit").orElse("0"));
+        // This is a placeholder. `ControllerGraph` sets the number for a live cluster.
         header.put("transition_id", "1");
         ParallelMigrations.perNode(situation)
                 .ifPresent(limit -> header.put("migration-limit", limit));

@@ -33,30 +33,31 @@ final class StepWriter {
         this.routes = new RemoteRoutes(situation, assignment);
     }
 
-    /// @param arrives whether one of the action's inputs completes a migration of the same resource
-    Step write(PlannedAction action, boolean arrives) {
+    /// @param followsArrival whether one of the action's inputs completes a migration of the same resource
+    Step write(PlannedAction action, boolean followsArrival) {
         Kind kind = kindOf(action);
-        boolean addressed = kind != Kind.PSEUDO || action.is(Task.FENCE);
-        Optional<Node> node = addressed ? action.node() : Optional.empty();
+        // Pseudo-steps have no node, except the fencing of a guest node.
+        boolean namesNode = kind != Kind.PSEUDO || action.is(Task.FENCE);
+        Optional<Node> node = namesNode ? action.node() : Optional.empty();
         return new Step(
                 action.id(),
                 kind,
                 action.task(),
                 executorKey(action),
-                historyId(action).isPresent() ? Optional.of(action.key()) : Optional.empty(),
+                /* internalKey= */ historyId(action).isPresent() ? Optional.of(action.key()) : Optional.empty(),
                 node.map(target -> new Step.Target(target.name().value(), target.id())),
                 node.isPresent()
                         ? routes.router(action).map(router -> router.name().value())
                         : Optional.empty(),
                 shutdownLock(action),
                 kind == Kind.PSEUDO ? Optional.empty() : action.primitive().map(this::resourceName),
-                attributes.of(action, addressed),
-                addressed ? downed(action, arrives) : List.of(),
-                action.is(Task.MAINTENANCE_NODES) ? maintenance() : new LinkedHashMap<>());
+                attributes.of(action, namesNode),
+                namesNode ? downedNodes(action, followsArrival) : List.of(),
+                action.is(Task.MAINTENANCE_NODES) ? maintenanceChanges() : new LinkedHashMap<>());
     }
 
     /// Returns the new maintenance mode of each remote or guest node whose recorded mode differs, by node id.
-    private SequencedMap<String, Boolean> maintenance() {
+    private SequencedMap<String, Boolean> maintenanceChanges() {
         var changes = new LinkedHashMap<String, Boolean>();
         for (Node node : situation.inventory().nodes()) {
             var condition = assignment.of(node);
@@ -83,6 +84,7 @@ final class StepWriter {
     }
 
     /// Returns the operation key as the executor knows it: `NAME_TASK_INTERVAL`, with the resource's name in the histories.
+    /// Notifications and the monitor after a migration have keys of a special form.
     private String executorKey(PlannedAction action) {
         var history = historyId(action);
         if (history.isEmpty()) return action.key();
@@ -137,7 +139,7 @@ final class StepWriter {
 
     /// Returns the ids of the nodes that the step is expected to bring down. A fenced host takes its guest nodes with it.
     /// The stop of a connection takes its remote node down, unless that stop only cleans up after a migration.
-    private List<String> downed(PlannedAction action, boolean arrives) {
+    private List<String> downedNodes(PlannedAction action, boolean followsArrival) {
         if (action.node().isEmpty()) return List.of();
         Node node = action.node().get();
         if (action.is(Task.SHUTDOWN)) return List.of(node.id());
@@ -153,7 +155,7 @@ final class StepWriter {
         }
         boolean disconnects =
                 action.is(Task.STOP)
-                        && !arrives
+                        && !followsArrival
                         && action.primitive().filter(Primitive::isConnection).isPresent();
         return disconnects ? List.of(action.resource().map(Resource::id).orElseThrow()) : List.of();
     }

@@ -35,8 +35,9 @@ final class BundleBuilder {
                         .isPresent()) {
             return Optional.empty();
         }
+        // Lets the plan warn if fewer replicas are created than were requested.
         inventoryBuilder.noteCopies(definition.id(), layout.wanted(), layout.replicas());
-        var meta = builder.meta(definition, null);
+        var meta = builder.meta(definition, /* parent= */ null);
         var bundle =
                 inventoryBuilder.register(
                         new Bundle(
@@ -44,13 +45,14 @@ final class BundleBuilder {
                                 definition.id(),
                                 definition,
                                 meta,
-                                builder.options(definition, null, meta, layout.unique(), false),
+                                builder.options(definition, /* parent= */ null, meta, layout.unique(), /* promotable= */ false),
                                 layout.perHost()));
         new Expansion(bundle, layout).expand();
         bundle.setNodesAtCreation(inventoryBuilder.nodes().size());
         return Optional.of(bundle);
     }
 
+    /// Creates the parts of one bundle.
     private final class Expansion {
         private final Bundle bundle;
         private final BundleLayout layout;
@@ -94,7 +96,7 @@ final class BundleBuilder {
 
         private Replica replica(int number) {
             var instance = inner.map(clone -> (Primitive) clone.children().get(number));
-            var place = new Place(bundle, OptionalInt.empty(), false);
+            var place = new Place(bundle, /* instance= */ OptionalInt.empty(), /* removed= */ false);
             var container =
                     builder.primitive(parts.container(number), place, utilizationOf(instance));
             var addressText = layout.address(number);
@@ -135,6 +137,8 @@ final class BundleBuilder {
             return connection;
         }
 
+        /// Returns the guest node of this name, and creates it if needed. Its initial score of -INFINITY keeps other
+        /// resources off the node.
         private Node node(String name) {
             var node =
                     inventoryBuilder

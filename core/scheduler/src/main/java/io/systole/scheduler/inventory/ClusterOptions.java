@@ -7,11 +7,15 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/// Cluster-wide options: `crm_config` with defaults applied and dependent settings resolved.
+/// Cluster-wide options: `crm_config` with defaults applied and dependent settings resolved. A component that is not
+/// described here holds Pacemaker's option of the same name.
 ///
 /// @param raw              all properties as written (the graph's header quotes some)
 /// @param noQuorum         `fence` is already replaced by STOP if fencing is disabled or the partition never had quorum
+/// @param symmetric        `symmetric-cluster`: whether resources may run on nodes that no location names
+/// @param startupProbes    whether resources are probed where their state is unknown
 /// @param fencingAction    `reboot` or `off`
+/// @param stopAll          `stop-all-resources`
 /// @param stopRemoved      whether resources that are no longer configured are stopped
 /// @param cancelRemoved    whether recurring operations that are no longer configured are cancelled
 /// @param unfencing        whether any resource requires or provides unfencing

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A place where resources can run: a cluster node, remote node or guest node.
 ///
-/// Its current state is in the situation. `index` numbers all nodes of the inventory without gaps; {@link
-/// Inventory#nodes()} lists them in natural name order.
+/// Its current state is in the situation. `index` numbers all nodes of the inventory without gaps;
+/// [Inventory#nodes()] lists them in natural name order.
 public final class Node {
     public enum Kind {
         /// A member of the cluster.

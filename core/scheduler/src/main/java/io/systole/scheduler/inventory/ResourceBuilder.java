@@ -21,7 +21,7 @@ final class ResourceBuilder {
     /// @param instance the number of the clone instance that it is or belongs to
     /// @param removed  known only from history, or beyond `clone-max`
     record Place(@Nullable Collective parent, OptionalInt instance, boolean removed) {
-        static final Place TOP = new Place(null, OptionalInt.empty(), false);
+        static final Place TOP = new Place(/* parent= */ null, /* instance= */ OptionalInt.empty(), /* removed= */ false);
 
         static Place in(Collective parent) {
             return new Place(parent, parent.instanceNumber(), parent.isRemoved());
@@ -59,14 +59,15 @@ final class ResourceBuilder {
                     case PrimitiveDefinition primitive ->
                             Optional.of(primitive(primitive, Place.TOP));
                     case GroupDefinition group -> Optional.of(group(group, Place.TOP));
-                    case CloneDefinition clone -> clones.build(clone, null);
+                    case CloneDefinition clone -> clones.build(clone, /* parent= */ null);
                     case BundleDefinition bundle -> bundles.build(bundle);
                 };
         made.ifPresent(inventoryBuilder.resources()::addTopLevel);
     }
 
+    /// Adds a top-level resource that is no longer configured, but still has a history.
     Primitive removed(PrimitiveDefinition definition) {
-        var primitive = primitive(definition, new Place(null, OptionalInt.empty(), true));
+        var primitive = primitive(definition, new Place(/* parent= */ null, /* instance= */ OptionalInt.empty(), /* removed= */ true));
         inventoryBuilder.resources().addTopLevel(primitive);
         return primitive;
     }
@@ -135,6 +136,7 @@ final class ResourceBuilder {
                 && !member.agent().supportsPromotion();
     }
 
+    /// Returns the effective meta-attributes. A clone instance also gets `clone-max`, and its number as `clone`.
     private Map<String, String> meta(ResourceDefinition definition, Place place) {
         var meta = metaTable.of(definition, place.parent);
         if (place.parent instanceof Clone clone) {
@@ -152,16 +154,16 @@ final class ResourceBuilder {
             ResourceDefinition definition, Place place, Map<String, String> meta) {
         // Outside a clone a resource is unique, and not promotable.
         if (place.parent == null || !(place.parent.top() instanceof Clone clone)) {
-            return optionsReader.read(definition, place.parent, meta, true, false, false);
+            return optionsReader.read(definition, place.parent, meta, /* unique= */ true, /* promotable= */ false, /* topPromotable= */ false);
         }
         return optionsReader.read(
                 definition,
                 place.parent,
                 meta,
-                CloneBuilder.isUnique(meta, inventoryBuilder.cib().pacemaker())
+                /* unique= */ CloneBuilder.isUnique(meta, inventoryBuilder.cib().pacemaker())
                         && canBeUnique(definition),
-                ResourceOptionsReader.isTrue(meta, "promotable"),
-                clone.isPromotable());
+                /* promotable= */ ResourceOptionsReader.isTrue(meta, "promotable"),
+                /* topPromotable= */ clone.isPromotable());
     }
 
     private static boolean canBeUnique(ResourceDefinition definition) {
@@ -176,7 +178,7 @@ final class ResourceBuilder {
             Map<String, String> meta,
             boolean unique,
             boolean promotable) {
-        return optionsReader.read(definition, parent, meta, unique, promotable, promotable);
+        return optionsReader.read(definition, parent, meta, unique, promotable, /* topPromotable= */ promotable);
     }
 
     Map<String, String> utilization(PrimitiveDefinition definition) {

@@ -37,19 +37,19 @@ public final class ArrivalMonitorPlanner {
         if (inventory.policy().has(Behavior.CHECK_AFTER_MIGRATION))
             ArrivalMonitor.of(resource)
                     .filter(_ -> isHarmless(inventory, resource))
-                    .ifPresent(check -> plan(draft, resource, move, activity, check));
+                    .ifPresent(check -> planForMove(draft, resource, move, activity, check));
     }
 
-    /// Whether the monitor is safe: its result doesn't replace the migration's history entry, and its failure doesn't reset the
-    /// host.
+    /// Whether the monitor is safe: its result doesn't replace the migration's history entry, as it would before
+    /// Pacemaker 2.1.5, and its failure doesn't reset the host.
     private static boolean isHarmless(Inventory inventory, Primitive resource) {
         return inventory.cib().pacemaker().recordsMigrationsSeparately()
                 && !OperationOptions.of(
-                                inventory, resource, Task.MONITOR, Interval.ONCE, Optional.empty())
+                                inventory, resource, Task.MONITOR, Interval.ONCE, /* node= */ Optional.empty())
                         .failureResetsHost(inventory.options());
     }
 
-    private static void plan(
+    private static void planForMove(
             PlanDraft draft,
             Primitive resource,
             MoveKind move,
@@ -57,7 +57,8 @@ public final class ArrivalMonitorPlanner {
             ArrivalMonitor check) {
         switch (move) {
             case MoveKind.Live live -> {
-                Action monitor = monitor(draft, resource, live.to(), check);
+                Action monitor = obtainMonitor(draft, resource, live.to(), check);
+                // GATE: if `migrate_from` can't run, the monitor can't either.
                 draft.newest(resource, Task.MIGRATE_FROM, live.to())
                         .ifPresent(migrateFrom ->
                                 draft.relate(
@@ -68,7 +69,7 @@ public final class ArrivalMonitorPlanner {
             case MoveKind.None _ ->
                     missedCheck(activity)
                             .ifPresent(node -> {
-                                Action monitor = monitor(draft, resource, node, check);
+                                Action monitor = obtainMonitor(draft, resource, node, check);
                                 draft.order(
                                         side(monitor), side(resource, Task.STOP), OrderFlag.PLAIN);
                             });
@@ -77,6 +78,7 @@ public final class ArrivalMonitorPlanner {
     }
 
     /// Returns the node on which the resource has arrived in an earlier transition, if the monitor has not run there yet.
+    /// The monitor waits while the resource is unmanaged, failed, active twice, or still bound to a node by a migration.
     private static Optional<Node> missedCheck(ResourceActivity activity) {
         boolean isHealthy =
                 activity.managed() && !activity.failed() && activity.requiredNode().isEmpty();
@@ -85,7 +87,9 @@ public final class ArrivalMonitorPlanner {
                 : Optional.empty();
     }
 
-    private static Action monitor(
+    /// Adds the monitor to the draft. It gets a key of its own, because a probe on the same node has the same task and
+    /// interval. `OCF_CHECK_LEVEL` tells the agent how thoroughly to check.
+    private static Action obtainMonitor(
             PlanDraft draft, Primitive resource, Node node, ArrivalMonitor check) {
         String key = resource.id() + "_" + MigrationMeta.CHECK + "_0";
         Action monitor = draft.obtainKeyed(resource, key, Task.MONITOR, node, Necessity.REQUIRED);

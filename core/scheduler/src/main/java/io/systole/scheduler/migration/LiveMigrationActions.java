@@ -17,9 +17,14 @@ import io.systole.scheduler.situation.Situation;
 /// Plans a live migration: `migrate_to` on the source, `migrate_from` on the target, the stop that cleans up the
 /// source, and a pseudo-start for actions that wait until the resource is up on the target.
 ///
-/// Every move has a stop and a start; this class only makes them part of the migration.
+/// Every move has a stop and a start; this class only makes them part of the migration, by marking them as *migratable*.
+/// If the migration turns out to be impossible, they remain as an ordinary stop and start.
 ///
-/// `draft.order(side(a), side(b), …)` puts `a` before `b`; each [OrderFlag] says what else that implies.
+/// `draft.order(side(a), side(b), …)` puts `a` before `b`. The flags mean:
+///
+/// - `PLAIN`: only the sequence, if both actions happen.
+/// - `MIGRATION_CHAIN`: if `b` can't be part of a live migration, `a` can't run.
+/// - `FALLBACK_REAL`: if `a` can't run, `b` becomes a real operation.
 public final class LiveMigrationActions {
     private final PlanDraft draft;
     private final Primitive resource;
@@ -45,17 +50,19 @@ public final class LiveMigrationActions {
         start.setPseudo(true);
         start.setMigratable(true);
         stop.setMigratable(true);
+        // The first step needs what a start would need, such as quorum. It also waits for the
+        // resource's probes (`MONITOR`).
         // A resumed migration has run its `migrate_to` in an earlier transition.
         if (move.resumed()) {
-            Action migrateFrom = migrationAction(Task.MIGRATE_FROM);
+            Action migrateFrom = obtainMigration(Task.MIGRATE_FROM);
             migrateFrom.setPrerequisite(start.prerequisite());
             draft.order(
                     side(resource, Task.MONITOR),
                     side(resource, Task.MIGRATE_FROM),
                     OrderFlag.PLAIN);
         } else {
-            Action migrateTo = migrationAction(Task.MIGRATE_TO);
-            migrationAction(Task.MIGRATE_FROM);
+            Action migrateTo = obtainMigration(Task.MIGRATE_TO);
+            obtainMigration(Task.MIGRATE_FROM);
             migrateTo.setPrerequisite(start.prerequisite());
             // As in Pacemaker, the history must show a running migration if the transition is
             // aborted.
@@ -81,7 +88,8 @@ public final class LiveMigrationActions {
                 OrderFlag.FALLBACK_REAL);
     }
 
-    private Action migrationAction(TaskName task) {
+    /// Adds `migrate_to` on the source or `migrate_from` on the target to the draft, unless it is there already.
+    private Action obtainMigration(TaskName task) {
         var node = task.equals(Task.MIGRATE_TO) ? move.from() : move.to();
         Action action = draft.obtain(resource, task, node, Necessity.OPTIONAL);
         action.setMigratable(true);

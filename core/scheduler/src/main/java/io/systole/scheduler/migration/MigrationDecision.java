@@ -27,6 +27,8 @@ public final class MigrationDecision {
         this.assignment = assignment;
     }
 
+    /// Returns how the resource gets to its assigned node: not at all, `Live`, or `Cold`, which is by a stop and a start. A
+    /// *half done* migration, whose `migrate_to` has succeeded, is resumed if possible.
     public MoveKind of(Primitive resource, Drift drift) {
         ResourceActivity activity = situation.of(resource);
         Optional<Node> from = situation.currentNode(resource);
@@ -41,7 +43,7 @@ public final class MigrationDecision {
         if (hindrance.isPresent()) return new MoveKind.Cold(from.get(), to.get(), hindrance.get());
         return activity.halfDone()
                 .map(partial -> resume(activity, partial, from.get(), to.get()))
-                .orElseGet(() -> new MoveKind.Live(from.get(), to.get(), false));
+                .orElseGet(() -> new MoveKind.Live(from.get(), to.get(), /* resumed= */ false));
     }
 
     /// An unfinished migration is resumed only to its original target, and only if the resource is active on no other
@@ -51,10 +53,11 @@ public final class MigrationDecision {
         boolean canResume =
                 activity.active().size() == 2 && from == partial.source() && to == partial.target();
         return canResume
-                ? new MoveKind.Live(from, to, true)
+                ? new MoveKind.Live(from, to, /* resumed= */ true)
                 : new MoveKind.Cold(from, to, Hindrance.PARTIAL_ELSEWHERE);
     }
 
+    /// Returns the first thing that rules out a live migration, if any.
     private Optional<Hindrance> hindrance(
             Primitive resource, ResourceActivity activity, Node from, Node to, Drift drift) {
         if (!resource.isMigratable()) return Optional.of(Hindrance.NOT_CONFIGURED);
@@ -65,6 +68,7 @@ public final class MigrationDecision {
         if (activity.failed()) return Optional.of(Hindrance.FAILED);
         if (activity.startPending()) return Optional.of(Hindrance.START_PENDING);
         if (keepsCopyOn(to, resource, activity)) return Optional.of(Hindrance.ACTIVE_TWICE);
+        // The changed parameters may name another guest than the running one.
         if (drift.isReplaced(resource)) return Optional.of(Hindrance.REPLACED);
         if (drift.agentChanged(resource)) return Optional.of(Hindrance.AGENT_CHANGED);
         var source = assignment.of(from);

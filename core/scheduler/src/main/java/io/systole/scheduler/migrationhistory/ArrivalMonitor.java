@@ -23,7 +23,8 @@ import java.util.Optional;
 /// give the same answers if a failed migration has left a paused domain on the target, and the guest then died on the source.
 /// Only this monitor can distinguish the two cases.
 ///
-/// @param level greater than 0
+/// @param level  the OCF check level, greater than 0
+/// @param answer what happens if the monitor fails
 public record ArrivalMonitor(int level, Answer answer) {
     /// The meta-attribute that enables the monitor and sets its level.
     public static final String NAME = "migration-check";
@@ -59,6 +60,7 @@ public record ArrivalMonitor(int level, Answer answer) {
                 : Answer.ALERT;
     }
 
+    /// Whether the entry is the result of an arrival monitor.
     public static boolean isResult(HistoryEntry entry) {
         return entry.note() instanceof Note.ArrivalCheck;
     }
@@ -82,6 +84,8 @@ public record ArrivalMonitor(int level, Answer answer) {
                     switch (entry.task()) {
                         case Task.MIGRATE_FROM -> entry.succeeded();
                         case Task.START, Task.STOP, Task.MIGRATE_TO -> false;
+                        // The monitor that follows a change of parameters (`on-change=keep`) counts
+                        // as the check, too.
                         case Task.MONITOR ->
                                 due && !isResult(entry) && !ChangeMonitor.isResult(entry);
                         default -> due;

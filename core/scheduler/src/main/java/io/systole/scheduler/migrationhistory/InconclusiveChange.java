@@ -16,15 +16,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The state of a VM after a [ChangeMonitor] has not found it with its changed parameters. That result is inconclusive, because
-/// the agent may have failed before it looked for the guest. The VM is left as it is.
+/// The state of a VM with `on-change=keep` whose parameters have changed, after a one-time monitor ([ChangeMonitor]) has
+/// not found it with the new ones. That result is inconclusive, because the agent may have failed before it looked for the
+/// guest. The VM is left as it is.
 ///
 /// If the parameters are invalid or the definition file is missing, `VirtualDomain` answers a probe with "not running", but a
 /// recurring monitor with an error. So an extra recurring monitor is started, the *confirmation*. Only its "not running" shows
 /// that the new parameters name another guest. The confirmation has an interval of its own, so that it replaces no configured
 /// monitor. It keeps running, and so notices when the file appears.
 ///
-/// @param attempt  the number of the change monitor
+/// @param attempt  the number of the change monitor, which may be repeated
 /// @param answer   the confirmation's result in words; empty before there is one
 public record InconclusiveChange(Stage stage, int attempt, String answer) {
     /// The interval of the confirmation: 30.001 s, which a configured monitor is unlikely to have.
@@ -48,13 +49,14 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
         if (!inventory.policy().has(Behavior.KEEP_AFTER_CHANGE)
                 || !resource.agent().isLibvirtOrXen()
                 || !ChangeMonitor.isWantedFor(resource)) return Optional.empty();
-        var once = entries.stream().filter(it -> !it.interval().isRecurring()).toList();
-        if (!ChangeMonitor.isDenied(once)
-                || once.getLast().status() == ExecutionStatus.TIMED_OUT.code()
+        var oneTimeEntries = entries.stream().filter(it -> !it.interval().isRecurring()).toList();
+        // *Denied* means that the latest result is a change monitor that has not found the VM.
+        if (!ChangeMonitor.isDenied(oneTimeEntries)
+                || oneTimeEntries.getLast().status() == ExecutionStatus.TIMED_OUT.code()
                 || OperationOptions.of(
                                 inventory, resource, Task.MONITOR, INTERVAL, Optional.of(node))
                         .failureResetsHost(inventory.options())) return Optional.empty();
-        HistoryEntry changeResult = once.getLast();
+        HistoryEntry changeResult = oneTimeEntries.getLast();
         if (entries.stream().anyMatch(InconclusiveChange::isGuestFoundStopped))
             return Optional.empty();
         int attempt = ChangeMonitor.attemptOf(changeResult);
@@ -62,7 +64,7 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
                 HistoryOrder.newest(
                         entries, it -> isConfirmation(it) && it.callId() > changeResult.callId());
         if (confirmation.isEmpty())
-            return Optional.of(new InconclusiveChange(Stage.UNCONFIRMED, attempt, ""));
+            return Optional.of(new InconclusiveChange(Stage.UNCONFIRMED, attempt, /* answer= */ ""));
         HistoryEntry result = confirmation.get();
         boolean isAnswered = result.status() == ExecutionStatus.DONE.code();
         if (isAnswered && result.exitCode() == ExitCode.NOT_RUNNING) return Optional.empty();

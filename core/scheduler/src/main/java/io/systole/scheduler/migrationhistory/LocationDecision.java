@@ -14,6 +14,10 @@ import java.util.Optional;
 /// Decides where a resource runs after an uncertain migration, from the probe results of the source and the possible targets.
 /// [UncertainMigrations] collects these results, and summarizes the decision table.
 ///
+/// A node's answer is `RUNS`, `ABSENT`, `FAILED` (the resource has failed there, or its state can't be determined), `OPEN`
+/// (not probed yet) or `LOST` (the node can't be probed). The decision gives nodes a [Place]: `HERE`, `NOT_HERE`, or
+/// `LEFTOVER` for a second copy that must be stopped. A node without a place is judged by its own history.
+///
 /// @param source the node that the resource was to leave; empty if that node no longer exists
 /// @param others the target, or every node that may be the target if it is unknown
 record LocationDecision(
@@ -38,10 +42,15 @@ record LocationDecision(
     private static final Row AS_RECORDED = new Row(Optional.empty(), Optional.empty());
 
     /// Looks up the row of the decision table for these two answers.
+    ///
+    /// @param arrival `CERTAIN` if the target has recorded a successful arrival; `DENIED` if the source's agent has
+    ///     reported that the resource did not leave
     static Row row(ProbeAnswer atSource, ProbeAnswer elsewhere, ArrivalEvidence arrival) {
         return switch (atSource) {
             case RUNS ->
                     switch (elsewhere) {
+                        // Agents also report the incomplete domain on a target as running. So the
+                        // source's copy is kept, unless the arrival is certain.
                         case RUNS ->
                                 arrival == ArrivalEvidence.CERTAIN
                                         ? Row.of(LEFTOVER, HERE)
@@ -114,6 +123,9 @@ record LocationDecision(
                         || atSource == ProbeAnswer.ABSENT
                         || atSource == ProbeAnswer.LOST;
         source.ifPresent(node -> places.put(node, hasLeft ? NOT_HERE : HERE));
+        // If the target is known, the resource is on exactly one of the two nodes. Otherwise a
+        // resource that has left counts as being where it was found, or else on a node that has yet
+        // to answer.
         if (others.size() == 1)
             others.forEach((node, _) -> places.put(node, hasLeft ? HERE : NOT_HERE));
         else if (hasLeft)
@@ -126,15 +138,16 @@ record LocationDecision(
         return others.keySet().stream().filter(node -> others.get(node) == answer).findFirst();
     }
 
-    /// Decides for clone instances, one on each node. Each node's own answer counts.
+    /// Decides for clone instances, one on each node. Each node's own answer counts, and an instance on a lost node is
+    /// assumed to run.
     Map<Node, Place> ofInstances() {
         var places = new LinkedHashMap<Node, Place>();
-        source.ifPresent(node -> place(places, node, atSource));
-        others.forEach((node, answer) -> place(places, node, answer));
+        source.ifPresent(node -> addPlace(places, node, atSource));
+        others.forEach((node, answer) -> addPlace(places, node, answer));
         return places;
     }
 
-    private static void place(Map<Node, Place> places, Node node, ProbeAnswer answer) {
+    private static void addPlace(Map<Node, Place> places, Node node, ProbeAnswer answer) {
         switch (answer) {
             case RUNS, LOST -> places.put(node, HERE);
             case ABSENT -> places.put(node, NOT_HERE);

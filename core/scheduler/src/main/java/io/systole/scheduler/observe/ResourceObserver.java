@@ -19,7 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Builds the displayed status, a [ResourceStatus], of a primitive, group, clone or bundle.
+/// Builds the displayed status, a [ResourceStatus], of a primitive, group, clone or bundle. What is shown, and in which
+/// words, follows Pacemaker's tools.
 final class ResourceObserver {
     /// Whether operations in progress are shown.
     enum Pending {
@@ -29,6 +30,7 @@ final class ResourceObserver {
 
     private final Situation situation;
     private final Pending pending;
+    /// The probes that have found the agent or its configuration missing.
     private final List<FailedOperation> notInstalled;
 
     ResourceObserver(Situation situation, Pending pending) {
@@ -57,6 +59,7 @@ final class ResourceObserver {
         };
     }
 
+    /// Shows a primitive on its current node, or else on the node of its pending operation or its shutdown lock.
     private ResourceStatus.Single single(Primitive primitive) {
         String name = primitive.isUnique() ? primitive.id() : primitive.baseId();
         var activity = situation.of(primitive);
@@ -68,10 +71,11 @@ final class ResourceObserver {
         return single(primitive, name, node);
     }
 
+    /// Shows a primitive under this name. If it is active on several nodes, they are listed in place of `where`.
     private ResourceStatus.Single single(Primitive primitive, String name, Optional<Node> where) {
         var activity = situation.of(primitive);
-        boolean several = activity.active().size() > 1;
-        var node = several ? Optional.<Node>empty() : where;
+        boolean isActiveTwice = activity.active().size() > 1;
+        var node = isActiveTwice ? Optional.<Node>empty() : where;
         var role = displayedRole(primitive, activity);
         return new ResourceStatus.Single(
                 name,
@@ -83,8 +87,8 @@ final class ResourceObserver {
                 node.map(Node::name),
                 role == Role.STOPPED ? missing(primitive, node) : Optional.empty(),
                 flags(primitive, activity, node),
-                several ? primitive.definition().attribute("description") : Optional.empty(),
-                several ? names(activity.active()) : List.of());
+                isActiveTwice ? primitive.definition().attribute("description") : Optional.empty(),
+                isActiveTwice ? names(activity.active()) : List.of());
     }
 
     private static Role displayedRole(Primitive primitive, ResourceActivity activity) {

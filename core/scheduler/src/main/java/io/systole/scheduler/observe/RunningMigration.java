@@ -84,11 +84,12 @@ public record RunningMigration(
         if (!isSupported || !vm.isUnique()) return Optional.of(Obstacle.AGENT);
         if (TransferMode.of(parameters) == TransferMode.POST_COPY)
             return Optional.of(Obstacle.POST_COPY);
+        // A configured `on-fail`, such as `fence`, would replace the harmless handling by probes.
         boolean hasOnFail =
                 Stream.of(Task.MIGRATE_TO, Task.MIGRATE_FROM)
                         .map(task ->
                                 OperationOptions.of(
-                                        inventory, vm, task, Interval.ONCE, Optional.empty()))
+                                        inventory, vm, task, Interval.ONCE, /* node= */ Optional.empty()))
                         .anyMatch(it -> !MigrationOptions.leavesFailureToPolicy(it));
         if (hasOnFail) return Optional.of(Obstacle.ON_FAIL);
         if (!situation.of(vm).managed() || situation.of(vm).failed())

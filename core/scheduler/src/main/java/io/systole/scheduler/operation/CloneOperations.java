@@ -11,6 +11,9 @@ import io.systole.scheduler.planning.Planning;
 import java.util.List;
 
 /// Plans the operations of a clone's instances, and the clone's milestones: the pseudo-actions before and after these operations.
+///
+/// A milestone is required only if an instance has that task. The closing milestones, such as "running", have the priority
+/// INFINITY, with which a step begins even in an aborted transition.
 final class CloneOperations {
     private CloneOperations() {}
 
@@ -34,13 +37,14 @@ final class CloneOperations {
             active |= planning.situation().of(instance).isActive();
         }
         PlanDraft draft = planning.draft();
-        draft.milestone(collective, Task.START, need(planned.starting));
-        Action running = draft.milestone(collective, Task.RUNNING, need(planned.starting));
+        draft.milestone(collective, Task.START, requiredIf(planned.starting));
+        Action running = draft.milestone(collective, Task.RUNNING, requiredIf(planned.starting));
+        // If no instance runs or starts, what is ordered after the clone must not start.
         running.setRunnable(active || planned.starting);
         running.setPriority(OperationPlanner.INFINITY);
-        Action stop = draft.milestone(collective, Task.STOP, need(planned.stopping));
+        Action stop = draft.milestone(collective, Task.STOP, requiredIf(planned.stopping));
         if (!planned.restarting) stop.setMigratable(true);
-        draft.milestone(collective, Task.STOPPED, need(planned.stopping))
+        draft.milestone(collective, Task.STOPPED, requiredIf(planned.stopping))
                 .setPriority(OperationPlanner.INFINITY);
     }
 
@@ -53,17 +57,17 @@ final class CloneOperations {
             planned.add(instance);
         }
         PlanDraft draft = planning.draft();
-        draft.milestone(clone, Task.PROMOTE, need(planned.promoting));
-        draft.milestone(clone, Task.PROMOTED, need(planned.promoting))
+        draft.milestone(clone, Task.PROMOTE, requiredIf(planned.promoting));
+        draft.milestone(clone, Task.PROMOTED, requiredIf(planned.promoting))
                 .setPriority(OperationPlanner.INFINITY);
         Notifications.planMilestones(planning.draft(), clone, List.of(Task.PROMOTE));
-        draft.milestone(clone, Task.DEMOTE, need(planned.demoting));
-        draft.milestone(clone, Task.DEMOTED, need(planned.demoting))
+        draft.milestone(clone, Task.DEMOTE, requiredIf(planned.demoting));
+        draft.milestone(clone, Task.DEMOTED, requiredIf(planned.demoting))
                 .setPriority(OperationPlanner.INFINITY);
         Notifications.planMilestones(planning.draft(), clone, List.of(Task.DEMOTE));
     }
 
-    private static Necessity need(boolean required) {
+    private static Necessity requiredIf(boolean required) {
         return required ? Necessity.REQUIRED : Necessity.OPTIONAL;
     }
 

@@ -25,11 +25,13 @@ import java.util.Optional;
 ///
 /// A changed parameter usually means a reload or a restart. With `on-change=keep` it takes up to three transitions instead:
 ///
-/// 1. `CheckNeeded`: a one-time *change monitor* looks for the resource with the new parameters. If it finds it, the change is kept.
-/// 2. `Inconclusive`: it has not, but the agent may have failed before it looked. A recurring *confirmation* asks again.
+/// 1. `CheckNeeded`: a one-time *change monitor* looks for the resource with the new parameters. If the monitor finds it,
+///    the change is kept.
+/// 2. `Inconclusive`: the resource was not found, but the agent may have failed before it looked. A recurring monitor, the
+///    *confirmation*, asks again.
 /// 3. `Replaced`: the new parameters name another guest, so the resource is restarted.
 ///
-/// `FailedConfirmation` cancels a confirmation that is no longer needed.
+/// `FailedConfirmation` cancels a confirmation that is no longer needed. [InconclusiveChange] explains step 2.
 public final class ConfigurationChanges {
 
     private final PlanDraft draft;
@@ -73,13 +75,16 @@ public final class ConfigurationChanges {
                     draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
             case Difference.CleanUp(var resource, var node) -> cleanUp(resource, node);
             case Difference.RestartNeeded(var resource, var task, var interval) ->
-                    draft.obtain(resource, task, interval, Optional.empty(), Necessity.REQUIRED)
+                    draft.obtain(resource, task, interval, /* node= */ Optional.empty(), Necessity.REQUIRED)
                             .setReason(ActionReason.Own.DEFINITION_CHANGED);
             case Difference.CheckNeeded(var resource, var node, int checkNumber) -> {
+                // A resource without a node is stopped anyway.
                 if (assignment.node(resource).isPresent())
                     ChangeMonitorPlanner.plan(draft, situation, resource, node, checkNumber);
             }
             case Difference.Inconclusive(var resource, var node, var change) -> {
+                // The confirmation is started only once, and only if the resource stays on this
+                // node.
                 if (change.stage() == InconclusiveChange.Stage.UNCONFIRMED
                         && assignment.node(resource).equals(Optional.of(node)))
                     ChangeMonitorPlanner.confirm(
@@ -90,6 +95,7 @@ public final class ConfigurationChanges {
             case Difference.ReloadNeeded(var resource, var node) -> reload(resource, node);
             case Difference.StopNeeded(var resource, var node) ->
                     draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
+            // A recurring operation is started again, although it is running.
             case Difference.Reschedule(var resource, var node, var task, var interval) ->
                     draft.obtain(resource, task, interval, Optional.of(node), Necessity.OPTIONAL)
                             .reschedule();

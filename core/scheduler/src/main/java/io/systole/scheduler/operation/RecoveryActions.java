@@ -51,6 +51,7 @@ public final class RecoveryActions {
         Action clear = draft.obtain(resource, Task.CLEAR_FAILCOUNT, node, Necessity.REQUIRED);
         // The controller does not wait for a result of this action.
         clear.setMeta("op_no_wait", "true");
+        // PULLS_THEN: a required fencing also makes the clearing required.
         afterFencingOf.ifPresent(remote ->
                 draft.order(
                         side(planning.fencingRequests().fencing(remote)),

@@ -28,6 +28,9 @@ import java.util.Optional;
 ///
 /// The sequence matters. A clone's notifications are created only when the selection reaches the clone, and may make further
 /// actions necessary. Actions that were chosen earlier don't wait for these.
+///
+/// A [Relation] is an order between two actions. It is *taken* if the later action waits for the earlier one in the graph.
+/// An optional action is *shown* if it goes into the graph although it is not required.
 public final class ActionSelection {
     private final PlanDraft draft;
     private final Situation situation;
@@ -47,6 +50,7 @@ public final class ActionSelection {
         this.inputs = inputs(situation, assignment);
     }
 
+    /// Returns the rules for what an action waits for. They treat a failed, unmanaged resource as one that will never stop.
     static ActionInputs inputs(Situation situation, Assignment assignment) {
         return ActionInputs.under(
                 situation.inventory().policy(),
@@ -57,7 +61,7 @@ public final class ActionSelection {
     public static List<Action> choose(Planning planning) {
         var selection = new ActionSelection(planning);
         for (Resource resource : planning.assignment().topLevel()) selection.consider(resource);
-        selection.showMaintenance();
+        selection.addMaintenanceAction();
         selection.considerAll(planning.draft().actions());
         if (planning.situation().inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS))
             selection.ignoreStopsOnUnreachableNodes();
@@ -124,14 +128,14 @@ public final class ActionSelection {
     }
 
     /// Adds the pseudo-action that informs remote nodes of a change of their maintenance mode.
-    private void showMaintenance() {
+    private void addMaintenanceAction() {
         for (Node node : situation.inventory().nodes()) {
             var condition = assignment.of(node);
             if (!node.isPacemakerRemote()
                     || condition.maintenance() == condition.contact().recordedMaintenance())
                 continue;
             Action maintenance =
-                    draft.clusterAction(Task.MAINTENANCE_NODES.toString(), Optional.empty());
+                    draft.clusterAction(Task.MAINTENANCE_NODES.toString(), /* node= */ Optional.empty());
             maintenance.setPseudo(true);
             maintenance.show();
             return;
@@ -163,6 +167,7 @@ public final class ActionSelection {
         if (action.mayRunOnDc()) return true;
         Node node = action.node().get();
         var condition = assignment.of(node);
+        // A guest node need not be online yet, because the same transition may start it.
         if (node.isGuest() && !condition.contact().needsReset()) return true;
         return condition.online() && (!condition.unclean() || isEvacuation(action, condition));
     }

@@ -23,6 +23,9 @@ import java.util.Optional;
 ///
 /// This terminates because properties change in one direction only (to required, unrunnable, not live, not pseudo). Actions are
 /// visited newest first. That only decides which reason is reported, because an action keeps the first reason that it gets.
+///
+/// A [Relation] is an order between an earlier action `first` and a later action `then`. [OrderFlagRules] has the effect of
+/// each of its flags. [ColocationBlocking] passes an impossible start or promotion on to the colocated resources.
 final class RequirementPropagation {
     /// Deeper updates are deferred, to avoid a stack overflow.
     private static final int MAX_DEPTH = 600;
@@ -60,6 +63,7 @@ final class RequirementPropagation {
         return running;
     }
 
+    /// Updates every action once, with all that follows from it.
     void run() {
         running = true;
         var actions = List.copyOf(draft.actions());
@@ -84,14 +88,14 @@ final class RequirementPropagation {
             return;
         }
         depth++;
-        settle(then);
+        applyRelations(then);
         depth--;
     }
 
-    private void settle(Action then) {
-        var remembered = Stored.of(then);
-        // An action that needs some runnable earlier actions has them counted afresh in each
-        // update.
+    private void applyRelations(Action then) {
+        var original = Stored.of(then);
+        // With `clone-min` or `require-all=false`, an action can run if enough of its earlier
+        // actions can. They are counted afresh in each update.
         if (then.minimumRunnable() > 0) {
             then.setRunnableFirsts(0);
             then.setRunnable(false);
@@ -104,12 +108,12 @@ final class RequirementPropagation {
             Action first = relation.other();
             var nodeOfFirst = nodeOf(first);
             var nodeOfThen = nodeOf(then);
-            boolean apart =
+            boolean onDifferentNodes =
                     relation.has(OrderFlag.SAME_NODE)
                             && nodeOfFirst.isPresent()
                             && nodeOfThen.isPresent()
                             && nodeOfFirst.get() != nodeOfThen.get();
-            if (apart) {
+            if (onDifferentNodes) {
                 relation.disable();
                 continue;
             }
@@ -131,16 +135,17 @@ final class RequirementPropagation {
                 update(first);
             }
         }
-        if (then.minimumRunnable() > 0) thenChanged = remembered.differsFrom(then);
+        // The recount has toggled `runnable`, so only the net result counts as a change.
+        if (then.minimumRunnable() > 0) thenChanged = original.differsFrom(then);
         if (!thenChanged) return;
         // Colocation partners of a primitive are updated before its dependants, whereas a group,
         // clone or bundle has its dependants updated first.
-        boolean fails = remembered.runnable() && !then.isRunnable();
+        boolean becameUnrunnable = original.runnable() && !then.isRunnable();
         boolean ofCollective = then.resource().orElse(null) instanceof Collective;
-        if (fails && !ofCollective) blocking.spread(then, this);
+        if (becameUnrunnable && !ofCollective) blocking.spread(then, this);
         update(then);
         updateAfter(then);
-        if (fails && ofCollective) blocking.spread(then, this);
+        if (becameUnrunnable && ofCollective) blocking.spread(then, this);
     }
 
     /// Updates all actions that are ordered directly after this one.
@@ -149,7 +154,8 @@ final class RequirementPropagation {
         for (int i = after.size() - 1; i >= 0; i--) update(after.get(i).other());
     }
 
-    /// Applies [OrderFlag#CANCELS_FIRST], and returns whether `first` has become optional.
+    /// Applies [OrderFlag#CANCELS_FIRST]: a required `then` makes `first` optional, as a stop does with a reload. Returns
+    /// whether `first` has become optional.
     private boolean cancel(Action first, Action then) {
         if (first.resource().isEmpty() || then.isOptional() || first.isOptional()) return false;
         first.makeOptional();
@@ -173,6 +179,7 @@ final class RequirementPropagation {
         Resource firstResource = first.resource().orElse(null);
         Resource thenResource = then.resource().orElse(null);
         if (firstResource == null || thenResource == null) return first;
+        // A child of the collective can't wait for the completion, of which it is a part.
         if (firstResource.includes(thenResource)) return first;
         if (!(firstResource instanceof Collective) || first.isRecurring()) return first;
 

@@ -19,6 +19,7 @@ final class ActionIndex {
         private final long intervalMillis;
         private final List<Action> all = new ArrayList<>(2);
         private final Map<Node, List<Action>> byNode = new HashMap<>(4);
+        /// How many of the actions have no node yet.
         private int withoutNode;
 
         Slot(TaskName task, long intervalMillis) {
@@ -38,7 +39,7 @@ final class ActionIndex {
         }
 
         /// Assigns the node to all actions that have no node yet.
-        void adopt(Node node) {
+        void assignMissingNodes(Node node) {
             if (withoutNode == 0) return;
             for (Action action : all) if (action.node().isEmpty()) action.assignNode(node);
             withoutNode = 0;
@@ -100,7 +101,7 @@ final class ActionIndex {
     List<Action> assignAndFindOn(Node node, TaskName task, long intervalMillis) {
         var slot = slot(task, intervalMillis);
         if (slot == null) return List.of();
-        slot.adopt(node);
+        slot.assignMissingNodes(node);
         return List.copyOf(slot.on(node));
     }
 

@@ -23,15 +23,19 @@ import java.util.stream.Stream;
 public final class ActionPlan {
     private final List<PlannedAction> actions;
     private final List<PlannedAction> chosen;
+    /// The actions of each resource, by resource index.
     private final List<List<PlannedAction>> byResource;
+    /// The orders that lead to each action, at the index `id - 1`.
     private final List<List<PlannedInput>> inputs;
     private final Map<PlannedAction, PlannedAction> culprits;
     private final List<MoveKind> moves;
     private final Set<Resource> reloading;
     private final Set<Primitive> withheld;
+    /// The actions that [#without] has taken out of the transition.
     private final Set<PlannedAction> excluded;
 
     /// @param drafts all actions by their ids, which begin at 1
+    /// @param chosen the actions that are part of the transition
     /// @param moves  by resource index
     ActionPlan(
             List<Action> drafts,
@@ -130,6 +134,7 @@ public final class ActionPlan {
                 && due(resource, Task.MIGRATE_FROM).findAny().isEmpty();
     }
 
+    /// Returns the resource's one-time actions of this task that are required and can run.
     private Stream<PlannedAction> due(Primitive resource, TaskName task) {
         return of(resource).stream()
                 .filter(it ->
@@ -180,7 +185,7 @@ public final class ActionPlan {
             var more = new ArrayList<>(inputs(then));
             more.removeIf(it -> firsts.contains(it.action()));
             for (PlannedAction first : firsts)
-                more.add(new PlannedInput(first, OrderFlags.of(OrderFlag.PLAIN), true));
+                more.add(new PlannedInput(first, OrderFlags.of(OrderFlag.PLAIN), /* isTaken= */ true));
             more.sort(Comparator.comparingInt(it -> it.action().id()));
             all.set(then.id() - 1, List.copyOf(more));
         }

@@ -18,8 +18,11 @@ import java.util.Set;
 ///
 /// A migration may wait for other resources to stop and free capacity on its target. These stops then don't wait for failed
 /// resources that stop only by the fencing. Nor do clone instances wait for the instance on the fenced node.
+///
+/// @param inputs decides whether an action really waits for another by a given [Relation]
 public record EvacuationLoops(
         PlanDraft draft, Situation situation, Assignment assignment, ActionInputs inputs) {
+    /// Disables the relations that form such cycles, for each evacuated node.
     public void disable() {
         for (Action fence : draft.actions()) {
             boolean followsEvacuation =
@@ -51,9 +54,9 @@ public record EvacuationLoops(
             if (relation.other().isOfSameResourceAs(migration)) continue;
             if (keepsMigrationOrders && relation.other().task().isMigration()) continue;
             if (!inputs.leadsTo(fence, relation, migration)) continue;
-            boolean isForRoom = relation.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET);
-            if (isForRoom) dontWaitForFailed(relation.other(), fence, new HashSet<>());
-            if (!isForRoom || inputs.leadsTo(fence, relation, migration)) relation.disable();
+            boolean waitsForCapacity = relation.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET);
+            if (waitsForCapacity) dontWaitForFailed(relation.other(), fence, new HashSet<>());
+            if (!waitsForCapacity || inputs.leadsTo(fence, relation, migration)) relation.disable();
         }
     }
 
@@ -64,12 +67,12 @@ public record EvacuationLoops(
         for (Relation earlier : action.before()) {
             if (!inputs.accepts(earlier, action)) continue;
             boolean stopsElsewhere = action.is(Task.STOP) && !isStopOnFencedNode(fence, action);
-            boolean forFailed =
+            boolean waitsForFailedStop =
                     stopsElsewhere
                             && isStopOnFencedNode(fence, earlier.other())
                             && hasFailed(earlier.other());
-            boolean forInstances = earlier.other() == fence && precedesInstanceStops(action);
-            if (forFailed || forInstances) earlier.disable();
+            boolean cloneWaitsForFencing = earlier.other() == fence && precedesInstanceStops(action);
+            if (waitsForFailedStop || cloneWaitsForFencing) earlier.disable();
             else dontWaitForFailed(earlier.other(), fence, seen);
         }
     }

@@ -18,6 +18,7 @@ public final class Recoveries {
     /// restart with these. Fence devices don't count, nor does an anonymous clone instance while another instance is up.
     public static Set<PlannedAction> find(PlanPaths paths, Situation situation) {
         var found = paths.withSuccessors(paths.chosen(it -> bringsUp(it) && isDown(it, situation)));
+        // The successors include all kinds of actions. Only their starts and promotions are kept.
         found.removeIf(it -> !bringsUp(it) || (isAnonymous(it) && !isDown(it, situation)));
         return found;
     }

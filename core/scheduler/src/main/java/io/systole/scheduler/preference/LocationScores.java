@@ -50,6 +50,8 @@ final class LocationScores {
                     applyTo(replica.container(), location, weight);
                     replica.address().ifPresent(address -> applyTo(address, location, weight));
                 }
+                // A bundle's location places its containers. Only a location for the promoted role
+                // also concerns the clone inside them.
                 if (location.role() == Role.PROMOTED)
                     bundle.inner().ifPresent(inner -> applyTo(inner, location, weight));
             }
@@ -63,7 +65,9 @@ final class LocationScores {
         for (Location.NodeScore nodeScore : location.nodeScores()) {
             var node = nodeScore.node();
             Score score = weight == Weight.FULL ? nodeScore.score() : Score.ZERO;
-            table.add(node, Score.ZERO, score, Cause.LOCATION, location.id());
+            table.add(node, /* ofNode= */ Score.ZERO, score, Cause.LOCATION, location.id());
+            // If several locations set `resource-discovery` for the node, the strongest setting
+            // wins.
             ResourceDiscovery before = table.discovery(node);
             ResourceDiscovery after = before.orStronger(location.discovery());
             if (after == before) continue;

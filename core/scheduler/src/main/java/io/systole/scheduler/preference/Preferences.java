@@ -22,8 +22,11 @@ public final class Preferences {
         var builder =
                 new ScoreTableBuilder(
                         inventory, situation, constraints, InitialScores.of(inventory, situation));
+        // These changes follow from the histories, such as the ban after a hard error.
         for (ScoreChange change : situation.scoreChanges()) apply(change, builder);
         for (TicketEffect effect : constraints.ticketEffects()) apply(effect, builder);
+        // With `resource-discovery=exclusive`, a resource may use only the nodes that such
+        // locations name.
         for (Location location : constraints.locations().reversed())
             if (location.discovery() == ResourceDiscovery.EXCLUSIVE)
                 builder.markExclusive(location.resource());
@@ -34,6 +37,8 @@ public final class Preferences {
         Stickiness.apply(builder);
         FailureThresholds.applyWithExclusiveDiscovery(builder);
         NodeKindLimits.apply(builder);
+        // A resource whose migration is not over is confined to the node where it is or will
+        // arrive.
         UnsettledMigrations.apply(builder);
         for (Holds.Ban ban : holds.bans())
             builder.of(ban.resource()).ban(ban.node(), Cause.HOLD, ban.reason().describe());
@@ -59,6 +64,7 @@ public final class Preferences {
         switch (effect) {
             case TicketEffect.Ban(Resource resource, var ticket) ->
                     builder.banEverywhere(resource, Cause.TICKET, ticket);
+            // A freeze changes no score.
             case TicketEffect.Freeze _ -> {}
         }
     }

@@ -11,7 +11,8 @@ import java.util.List;
 public final class AwaitedJobs {
     private AwaitedJobs() {}
 
-    /// Returns a hold for each such VM. A migration that has begun is finished.
+    /// Returns a hold for each such VM. A VM whose migration has begun is not held: that migration dictates its node
+    /// (`requiredNode`), and is finished.
     public static List<Hold> holds(ImpactAnalysis analysis) {
         var situation = analysis.situation();
         var holds = new ArrayList<Hold>();

@@ -28,6 +28,7 @@ public final class PostponedMigrations {
     private final ImpactAnalysis analysis;
     private final Situation situation;
     private final UrgentActions urgent;
+    /// The VMs whose planned migration is voluntary.
     private final List<Primitive> migrating;
 
     public PostponedMigrations(ImpactAnalysis analysis, UrgentActions urgent) {
@@ -40,10 +41,11 @@ public final class PostponedMigrations {
     /// Returns the sets of holds to try: for all voluntary migrations, then only for those that no urgent work waits for.
     public List<List<Hold>> forUrgentWork() {
         if (urgent.works().isEmpty()) return List.of();
-        Optional<UrgentWork> anyWork = urgent.first(Set.of());
-        // A requested move waits for work that may never end only until MAX_WAIT has passed.
+        Optional<UrgentWork> anyWork = urgent.first(/* except= */ Set.of());
+        // Work may never end if it fails in each transition, as a fencing can. A requested move
+        // gives way to such work only within MAX_WAIT of the last migration.
         Optional<UrgentWork> workForRequests =
-                wasMigratingLately() ? anyWork : urgent.first(urgent.possiblyEndless());
+                wasMigratingLately() ? anyWork : urgent.first(/* except= */ urgent.possiblyEndless());
         Function<Primitive, Optional<UrgentWork>> work =
                 vm -> isRequested(vm) ? workForRequests : anyWork;
         Set<PlannedAction> needed = urgent.withInputs();
@@ -61,6 +63,8 @@ public final class PostponedMigrations {
 
     /// Returns holds that postpone all voluntary migrations, so that a VM that is down and has no node can get the room on their
     /// targets. Empty if there is no such VM.
+    ///
+    /// @param losses the resources that the plan interrupts or leaves down, the greatest loss first
     public Optional<List<Hold>> forRoom(List<Primitive> losses) {
         return losses.stream()
                 .filter(it -> analysis.assignment().node(it).isEmpty() && !migrating.isEmpty())
@@ -95,6 +99,7 @@ public final class PostponedMigrations {
         return Stream.concat(migrating.stream(), queued).distinct();
     }
 
+    /// Holds each VM on its source, if `work` returns something that the VM gives way to.
     private List<Hold> holds(
             Stream<Primitive> vms, Function<Primitive, Optional<UrgentWork>> work) {
         return vms.flatMap(vm ->
@@ -114,7 +119,8 @@ public final class PostponedMigrations {
         return situation.currentNode(vm).orElseThrow();
     }
 
-    /// Whether the migration is voluntary: it has not begun, and its source is not about to be fenced or shut down.
+    /// Whether the migration is voluntary: it has not begun, and its source is not about to be fenced or shut down. The
+    /// connections of remote nodes and unmanaged resources are never postponed.
     private boolean canWait(Primitive vm) {
         var activity = situation.of(vm);
         var source = situation.of(source(vm));
@@ -129,6 +135,8 @@ public final class PostponedMigrations {
     /// Whether a drain, a ban or a pin has requested the move. No operator waits for other moves.
     private boolean isRequested(Primitive vm) {
         var assignment = analysis.assignment();
+        // A negative score on the source is a ban, and INFINITY on the target is a pin. The VM's
+        // group or clone counts, too.
         return situation.of(source(vm)).isDrained()
                 || vm.lineage().stream()
                         .map(assignment::initialScores)

@@ -10,6 +10,9 @@ import io.systole.scheduler.situation.Situation;
 
 /// The input of one round of replanning: the last plan with its interruptions (`analysis`), and the facts about the
 /// cluster. The rules in `hold` and `ban` derive the [PlanRestrictions] for the next plan from it.
+///
+/// @param running answers whether and where a running resource can be held
+/// @param needs   what each running resource needs in order to keep running
 public record PlanReview(
         Situation situation,
         ConstraintIndex constraints,

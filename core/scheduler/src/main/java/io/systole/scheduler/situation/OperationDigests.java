@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Digests are calculated once per node and operation. The restart digest covers the parameters whose change needs a restart, and
 /// the secure digest all except secrets. The first entry that is compared determines which parameters these are.
+///
+/// An [Either] holds a digest in two forms, because Pacemaker changed its XML escaping after 2.1.7. Either form matches.
 public final class OperationDigests {
     /// The result of a comparison.
     public enum Comparison {
@@ -76,6 +78,7 @@ public final class OperationDigests {
     /// The parameters that count as secrets if no history entry lists them.
     private static final List<String> USUAL_SECRETS = List.of("passwd", "password", "user");
 
+    /// The parameters of a fence device that Pacemaker itself reads. Old secure digests leave them out.
     private static final Set<String> FENCE_PARAMETERS =
             Set.of(
                     "provides",
@@ -95,6 +98,8 @@ public final class OperationDigests {
         this.inventoryBuilder = inventoryBuilder;
     }
 
+    /// Compares the digests in the entry with those of the current parameters.
+    ///
     /// @param rescheduled the operation must be run again although nothing has changed
     /// @param address     the host of the container, for a bundle's connection without an address of its own
     public Comparison compare(
@@ -103,7 +108,10 @@ public final class OperationDigests {
             HistoryEntry entry,
             boolean rescheduled,
             Optional<String> address) {
-        var now = calculate(resource, node, entry, address);
+        var now = calculateCached(resource, node, entry, address);
+        // A rescheduled operation must come out as `RESTART`. So the recorded restart digest is
+        // replaced by one that never matches, and the full digest stands in if the entry has no
+        // restart digest.
         var recordedRestart =
                 rescheduled ? Optional.of(NEVER_EQUAL) : entry.attribute("op-restart-digest");
         var restart = rescheduled && now.restart.isEmpty() ? Optional.of(now.full) : now.restart;
@@ -126,10 +134,10 @@ public final class OperationDigests {
             Primitive resource, Node node, HistoryEntry entry, Optional<String> address) {
         var recorded = entry.attribute("op-secure-digest");
         return recorded.isPresent()
-                && calculate(resource, node, entry, address).secure().matches(recorded.get());
+                && calculateCached(resource, node, entry, address).secure().matches(recorded.get());
     }
 
-    private Calculated calculate(
+    private Calculated calculateCached(
             Primitive resource, Node node, HistoryEntry entry, Optional<String> address) {
         var key = new Key(node.index(), resource.index(), entry.task(), entry.interval());
         var known = calculated.get(key);
@@ -140,11 +148,11 @@ public final class OperationDigests {
         return fresh;
     }
 
-    /// Returns all digests that the entry would have if its operation were run now.
+    /// Returns all digests that the entry would have if its operation were run now, each in both forms.
     public List<String> expected(Primitive resource, Node node, HistoryEntry entry) {
         var now =
                 new Calculated(
-                        calculate(resource, node, entry, Optional.empty()).content,
+                        calculateCached(resource, node, entry, /* address= */ Optional.empty()).content,
                         Optional.of(entry));
         return Stream.of(now.full(), now.restart.orElse(now.full()), now.secure())
                 .flatMap(it -> Stream.of(it.current(), it.old()))
@@ -158,8 +166,8 @@ public final class OperationDigests {
                 key,
                 _ ->
                         new Calculated(
-                                new Content(resource, node, task, Interval.ONCE, Optional.empty()),
-                                Optional.empty()));
+                                new Content(resource, node, task, Interval.ONCE, /* address= */ Optional.empty()),
+                                /* entry= */ Optional.empty()));
     }
 
     /// The parameters of one operation on one node.
@@ -218,6 +226,8 @@ public final class OperationDigests {
             return ParameterDigest.either(all);
         }
 
+        /// Returns the digest of the parameters that the entry lists in `op-force-restart`, or of all if it has no such
+        /// list.
         Either restart(HistoryEntry entry) {
             var kept = new TreeMap<>(all);
             entry.attribute("op-force-restart")
@@ -225,18 +235,20 @@ public final class OperationDigests {
             return ParameterDigest.either(kept);
         }
 
+        /// Returns the digest without secrets, in the way in which the entry's version of Pacemaker has calculated it.
+        ///
         /// @param full the digest of all parameters, which is usually the result
         Either secure(Optional<HistoryEntry> entry, Either full) {
             boolean old = hasOldSecureDigest(entry);
             var secrets = secrets(entry);
             if (!old && Collections.disjoint(secrets, all.keySet())) return full;
-            var kept = new TreeMap<String, String>(old ? onlyParameters() : all);
+            var kept = new TreeMap<String, String>(old ? oldSecureParameters() : all);
             secrets.forEach(kept::remove);
             return kept.equals(all) ? full : ParameterDigest.either(kept);
         }
 
         /// Old versions ignored the parameters and timeouts of operations, and parameters used only for fencing.
-        private Map<String, String> onlyParameters() {
+        private Map<String, String> oldSecureParameters() {
             var kept = new TreeMap<String, String>(parameters());
             address.ifPresent(it -> kept.put("addr", it));
             kept.keySet().removeIf(name -> !ParameterDigest.isParameter(name));

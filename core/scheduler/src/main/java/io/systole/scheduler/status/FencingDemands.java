@@ -18,10 +18,12 @@ final class FencingDemands {
     }
 
     void request(Node node, FencingReason reason) {
-        request(node, new FencingDemand(reason, false));
+        request(node, new FencingDemand(reason, /* considerPriorityDelay= */ false));
     }
 
-    /// A guest node is fenced by restarting the resource that contains it. Any other node becomes unclean.
+    /// Records a request. A guest node is fenced by restarting its launcher. Any other node becomes unclean, and a remote
+    /// node with a managed connection also needs that connection restarted (`needsReset`). A node keeps the first reason it
+    /// gets.
     void request(Node node, FencingDemand demand) {
         var condition = builder.of(node);
         if (node.isGuest() && node.launcher().isPresent()) {
@@ -43,6 +45,8 @@ final class FencingDemands {
         }
     }
 
+    /// Marks the launcher as failed, so that its recovery restarts the guest node. A launcher that has failed already is
+    /// recovered anyway, and an unmanaged one must not be touched.
     private void resetGuest(NodeConditionBuilder guest, Primitive launcher) {
         var activity = builder.of(launcher);
         if (activity.failed || !activity.managed) return;
@@ -83,6 +87,8 @@ final class FencingDemands {
         if (inventoryBuilder.cib().hasQuorum() || options.noQuorum() == NoQuorum.IGNORE)
             return true;
         if (!builder.of(node).online) return false;
+        // Without quorum, a remote node also needs `fence-remote-without-quorum`, or all hosts that
+        // could run its connection.
         return !node.isPacemakerRemote()
                 || options.fenceRemoteWithoutQuorum()
                 || allHostsAreOnline(node);

@@ -32,6 +32,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Implements [Situation] by interpreting the status section of a CIB. [#read] is the entry point of this package.
+///
+/// [StatusInterpreter] does the reading, and fills a [SituationBuilder]. This class freezes the result and indexes it.
+/// [Situation] documents the methods.
 public final class InterpretedStatus implements Situation {
     private final Inventory inventory;
     private final InventoryBuilder inventoryBuilder;
@@ -44,7 +47,9 @@ public final class InterpretedStatus implements Situation {
     private final List<OperationHistory> histories;
     private final List<List<OperationHistory>> historiesByResource = new ArrayList<>();
     private final Map<String, TicketState> tickets;
+    /// Each resource's position in a top-down walk of the resource tree.
     private final Map<Resource, Integer> positions;
+    /// Caches the primitives that each name in the histories may stand for.
     private final Map<String, List<Primitive>> knownAs = new HashMap<>();
 
     private InterpretedStatus(
@@ -173,6 +178,7 @@ public final class InterpretedStatus implements Situation {
 
     @Override
     public List<UnconfirmedFailure> unconfirmedFailures() {
+        // A repetition is pointless if the resource has failed anyway, or has left the node.
         return builder.unconfirmedFailures.stream()
                 .filter(it ->
                         !of(it.resource()).failed()

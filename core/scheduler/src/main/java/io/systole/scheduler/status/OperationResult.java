@@ -6,6 +6,8 @@ import io.systole.model.ExitCode;
 
 /// The interpreted result of a history entry: its exit code compared with the expected one.
 ///
+/// @param status   `DONE` if the operation counts as successful, otherwise how it has ended. `HARD_ERROR` rules out this
+///                 node, and `FATAL_ERROR` all nodes
 /// @param observed what the exit code shows about the resource, whatever the operation was
 /// @param degraded the resource works, but may fail soon
 /// @param denied   the agent can't run the operation on this node at all
@@ -16,11 +18,14 @@ record OperationResult(
         boolean degraded,
         boolean denied) {
     enum ObservedState {
+        /// The exit code alone shows no role.
         NOTHING,
         STOPPED,
         PROMOTED
     }
 
+    /// Interprets an entry.
+    ///
     /// @param expired whether a failure no longer counts
     /// @param managed whether the cluster may act on the resource
     /// @param masked  whether the entry is to be read as a [masked probe][#isMaskedProbe]
@@ -31,9 +36,9 @@ record OperationResult(
         int exitCode = masked ? ExitCode.NOT_RUNNING : withoutDegradation(entry.exitCode());
         var result =
                 new OperationResult(
-                        status, exitCode, ObservedState.NOTHING, isDegraded(entry), false);
+                        status, exitCode, ObservedState.NOTHING, isDegraded(entry), /* denied= */ false);
         return switch (status) {
-            case NO_FENCE_DEVICE, NO_SECRETS -> result.as(ExecutionStatus.HARD_ERROR);
+            case NO_FENCE_DEVICE, NO_SECRETS -> result.withStatus(ExecutionStatus.HARD_ERROR);
             case DONE, ERROR -> result.evaluated(entry, expired, managed);
             case PENDING,
                     CANCELLED,
@@ -70,43 +75,43 @@ record OperationResult(
     }
 
     /// Interprets the exit code of an operation that has run, as Pacemaker does. A probe may find any role without failing,
-    /// and an unmanaged resource may be found stopped.
+    /// and an unmanaged resource may be found stopped. An expired failure says nothing about the role.
     private OperationResult evaluated(HistoryEntry entry, boolean expired, boolean managed) {
         int expected = entry.expectedExitCode();
         boolean asExpected = exitCode == expected;
-        var result = as(asExpected ? ExecutionStatus.DONE : ExecutionStatus.ERROR);
+        var result = withStatus(asExpected ? ExecutionStatus.DONE : ExecutionStatus.ERROR);
         return switch (exitCode) {
             case ExitCode.OK ->
                     entry.isProbe() && expected == ExitCode.NOT_RUNNING
-                            ? result.as(ExecutionStatus.DONE)
+                            ? result.withStatus(ExecutionStatus.DONE)
                             : result;
             case ExitCode.NOT_RUNNING ->
                     entry.isProbe() || asExpected || !managed
-                            ? result.as(ExecutionStatus.DONE).showing(ObservedState.STOPPED)
+                            ? result.withStatus(ExecutionStatus.DONE).showing(ObservedState.STOPPED)
                             : result;
             case ExitCode.PROMOTED -> {
-                if (entry.isProbe()) result = result.as(ExecutionStatus.DONE);
+                if (entry.isProbe()) result = result.withStatus(ExecutionStatus.DONE);
                 yield expired && !asExpected ? result : result.showing(ObservedState.PROMOTED);
             }
             case ExitCode.FAILED_PROMOTED -> {
-                result = result.as(ExecutionStatus.ERROR);
+                result = result.withStatus(ExecutionStatus.ERROR);
                 yield expired ? result : result.showing(ObservedState.PROMOTED);
             }
-            case ExitCode.NOT_CONFIGURED -> result.as(ExecutionStatus.FATAL_ERROR);
+            case ExitCode.NOT_CONFIGURED -> result.withStatus(ExecutionStatus.FATAL_ERROR);
             case ExitCode.UNIMPLEMENTED ->
                     entry.interval().isRecurring()
-                            ? result.as(ExecutionStatus.UNSUPPORTED)
-                            : result.refused();
+                            ? result.withStatus(ExecutionStatus.UNSUPPORTED)
+                            : result.asDenied();
             case ExitCode.NOT_INSTALLED,
                     ExitCode.INVALID_PARAMETER,
                     ExitCode.INSUFFICIENT_PRIVILEGES ->
-                    result.refused();
+                    result.asDenied();
             // Unknown exit codes are errors, even if they were expected.
-            default -> result.as(ExecutionStatus.ERROR);
+            default -> result.withStatus(ExecutionStatus.ERROR);
         };
     }
 
-    private OperationResult as(ExecutionStatus other) {
+    private OperationResult withStatus(ExecutionStatus other) {
         return new OperationResult(other, exitCode, observed, degraded, denied);
     }
 
@@ -114,7 +119,7 @@ record OperationResult(
         return new OperationResult(status, exitCode, seen, degraded, denied);
     }
 
-    private OperationResult refused() {
+    private OperationResult asDenied() {
         return new OperationResult(ExecutionStatus.HARD_ERROR, exitCode, observed, degraded, true);
     }
 }

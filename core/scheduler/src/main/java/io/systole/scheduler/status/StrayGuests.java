@@ -22,7 +22,9 @@ import java.util.stream.Stream;
 /// probe there would prove nothing.
 record StrayGuests(SituationBuilder builder, OperationHistories status, HostFacts facts) {
 
-    /// @param host where the VM counts as running
+    /// @param host    where the VM counts as running
+    /// @param reports the reports of all hosts whose hypervisor runs the guest
+    /// @param toProbe the hosts to probe next; none while several hosts report the guest
     record Finding(Node host, List<RunningReport> reports, List<Node> toProbe) {}
 
     /// Looks for a stray guest of the VM and, if there is one, records the VM as running on the finding's host. That is the
@@ -35,28 +37,30 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
                 || !builder.inventoryBuilder.policy().has(Behavior.RESPECT_STRAY_GUESTS)
                 || !activity.managed
                 || resolvesItself(known)) return Optional.empty();
-        // In the state `Unseen` the VM's host is only assumed, so it explains no report.
+        // In the state `Unseen` the VM's host is only assumed, because the agent on the migration's
+        // target can't look for the guest. So that host explains no report.
         List<Node> recorded =
                 known.state() instanceof MigrationState.Unseen ? List.of() : activity.active;
         var unexplained = reports.stream().filter(it -> !isExplained(vm, it, recorded)).toList();
         if (unexplained.isEmpty()) return Optional.empty();
 
-        Optional<Node> home =
+        Optional<Node> healthyHost =
                 recorded.stream()
                         .filter(it -> !activity.failed && !builder.of(it).isLost())
                         .filter(it -> unexplained.stream().noneMatch(report -> report.host() == it))
                         .findFirst();
         // Keeping the VM as it is must not hold up an evacuation, or a shutdown beyond its
         // deadline.
-        if (home.isPresent()
-                && !Stream.concat(home.stream(), reports.stream().map(RunningReport::host))
+        if (healthyHost.isPresent()
+                && !Stream.concat(healthyHost.stream(), reports.stream().map(RunningReport::host))
                         .allMatch(facts::canWait)) return Optional.empty();
+        // Schedule again when a report expires.
         reports.forEach(it -> builder.inventoryBuilder.ruleChanges().at(it.fact().expiry()));
 
         RunningReport stray = unexplained.getFirst();
         var finding =
                 new Finding(
-                        home.orElse(stray.host()),
+                        healthyHost.orElse(stray.host()),
                         reports,
                         reports.size() > 1 ? List.of() : toProbe(vm, stray));
         countAsRunning(vm, finding.host());
@@ -104,6 +108,7 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
                                 && it.lastChange() >= report.fact().seen().getEpochSecond());
     }
 
+    /// Overrides the histories: the VM runs on this host only, has not failed, and needs no stop.
     private void countAsRunning(Primitive vm, Node host) {
         var activity = builder.of(vm);
         var recorder = new ActivityRecorder(builder);
@@ -115,6 +120,6 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
         activity.failed = false;
         activity.stopToRecover = false;
         activity.role = activity.activeRole();
-        recorder.add(vm, builder.of(host), false);
+        recorder.add(vm, builder.of(host), /* failed= */ false);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 /// A node that is avoided as a migration target for some time, because live migration of a resource to it has failed.
 ///
 /// @param failures number of failures in a row
+/// @param until    the end of the backoff
 /// @param isOver   the time has passed, so the target may be tried again
 /// @param hasMigratedSince the resource has migrated to another node since the last of these failures
 /// @param wasRestarted the resource migrates with post-copy, and has been restarted since

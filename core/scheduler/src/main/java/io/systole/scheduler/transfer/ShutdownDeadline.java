@@ -36,6 +36,7 @@ public record ShutdownDeadline(Instant requested, Duration escalation) {
                         .orElse(USUAL_ESCALATION));
     }
 
+    /// Returns the deadline.
     public Instant at() {
         return requested.plus(escalation.dividedBy(2));
     }

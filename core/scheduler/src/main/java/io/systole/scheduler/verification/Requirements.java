@@ -36,6 +36,7 @@ final class Requirements {
         BESIDE
     }
 
+    /// @param constraint   the id of the constraint or group
     /// @param anyOf        `minimum` copies of these resources are enough
     /// @param promoted     whether these copies must be promoted
     /// @param whenPromoted whether the dependant needs them only while it is promoted
@@ -53,7 +54,7 @@ final class Requirements {
     }
 
     private final Constraints constraints;
-    private final Map<String, Set<Requirement>> byUser = new HashMap<>();
+    private final Map<String, Set<Requirement>> byDependant = new HashMap<>();
 
     /// The orderings with `on-move=keep`, each as a pair of its later and its earlier resource.
     private final Set<List<Resource>> keptDuringMove = new HashSet<>();
@@ -63,17 +64,17 @@ final class Requirements {
 
     Requirements(Inventory inventory, Constraints constraints) {
         this.constraints = constraints;
-        constraints.orderings().forEach(this::read);
+        constraints.orderings().forEach(this::readOrdering);
         var colocations = new LinkedHashSet<Colocation>();
         for (Resource resource : inventory.all()) {
-            if (resource instanceof Group group && group.isOrdered()) read(group);
+            if (resource instanceof Group group && group.isOrdered()) readGroup(group);
             colocations.addAll(constraints.thisWith(resource));
         }
-        colocations.forEach(this::read);
+        colocations.forEach(this::readColocation);
     }
 
-    Set<Requirement> of(Primitive user) {
-        return byUser.getOrDefault(idOf(user), Set.of());
+    Set<Requirement> of(Primitive dependant) {
+        return byDependant.getOrDefault(idOf(dependant), Set.of());
     }
 
     /// Returns the id by which constraints refer to the resource. A bundle's containers stand for the bundle. No constraint
@@ -86,19 +87,19 @@ final class Requirements {
                 : resource.baseId();
     }
 
-    private void read(Ordering ordering) {
+    private void readOrdering(Ordering ordering) {
         switch (ordering) {
             case Ordering.Pair(var id, var first, var then, var force) -> {
                 if (constraints.onMove(id, then.resource()) == OnMove.KEEP)
                     keptDuringMove.add(List.of(then.resource(), first.resource()));
                 for (String member : members(first))
-                    order(
+                    addOrdered(
                             force,
                             new Requirement(
                                     id,
                                     Kind.TO_RUN,
                                     List.of(member),
-                                    1,
+                                    /* minimum= */ 1,
                                     promotes(first),
                                     promotes(then)),
                             then);
@@ -112,7 +113,7 @@ final class Requirements {
                                 .toList();
                 if (anyOf.isEmpty()) return;
                 for (Event then : thens)
-                    order(
+                    addOrdered(
                             force,
                             new Requirement(
                                     id,
@@ -126,31 +127,33 @@ final class Requirements {
         }
     }
 
-    private void order(Force force, Requirement need, Event then) {
+    /// Records that the resources of `then` start after those of `need`. A mandatory ordering also makes `need` a lasting
+    /// requirement. With `on-move=keep`, or if the ordering is one-way, `need` applies to the start only.
+    private void addOrdered(Force force, Requirement need, Event then) {
         boolean lasts =
                 force == Force.MANDATORY
                         && constraints.onMove(need.constraint, then.resource()) != OnMove.KEEP;
-        for (String user : members(then)) {
-            startsAfter.computeIfAbsent(user, _ -> new LinkedHashSet<>()).addAll(need.anyOf);
+        for (String dependant : members(then)) {
+            startsAfter.computeIfAbsent(dependant, _ -> new LinkedHashSet<>()).addAll(need.anyOf);
             if (force == Force.MANDATORY || force == Force.ONE_WAY)
-                add(user, lasts ? need : need.toStart());
+                add(dependant, lasts ? need : need.toStart());
         }
     }
 
-    private void read(Group group) {
-        var members = members(group, false);
+    private void readGroup(Group group) {
+        var members = members(group, /* promoted= */ false);
         for (int i = 1; i < members.size(); i++) {
             var before = List.of(members.get(i - 1));
             startsAfter.computeIfAbsent(members.get(i), _ -> new LinkedHashSet<>()).addAll(before);
             add(
                     members.get(i),
-                    new Requirement(group.baseId(), Kind.TO_RUN, before, 1, false, false));
+                    new Requirement(group.baseId(), Kind.TO_RUN, before, /* minimum= */ 1, /* promoted= */ false, /* whenPromoted= */ false));
         }
     }
 
     /// Reads a colocation. Only a configured, mandatory colocation on the same node is a requirement. With `on-move=keep`
     /// the dependant keeps running while its primary moves, so there is none, unless the primary is a clone.
-    private void read(Colocation rule) {
+    private void readColocation(Colocation rule) {
         if (!rule.explicit() || !rule.score().isInfinity() || !rule.attribute().equals("#uname"))
             return;
         if (rule.dependentRole() == Role.UNPROMOTED || rule.primaryRole() == Role.UNPROMOTED)
@@ -161,16 +164,16 @@ final class Requirements {
         if (mayMove && !(rule.primary() instanceof Clone)) return;
         boolean promoted = rule.primaryRole() == Role.PROMOTED;
         boolean whenPromoted = rule.dependentRole() == Role.PROMOTED;
-        for (String user : members(rule.dependent(), whenPromoted))
+        for (String dependant : members(rule.dependent(), whenPromoted))
             for (String used : members(rule.primary(), promoted))
-                if (!startsLater(used, user))
+                if (!startsLater(used, dependant))
                     add(
-                            user,
+                            dependant,
                             new Requirement(
                                     rule.id(),
                                     Kind.BESIDE,
                                     List.of(used),
-                                    1,
+                                    /* minimum= */ 1,
                                     promoted,
                                     whenPromoted));
     }
@@ -185,9 +188,9 @@ final class Requirements {
         return seen.contains(than);
     }
 
-    private void add(String user, Requirement need) {
-        if (!need.anyOf.contains(user))
-            byUser.computeIfAbsent(user, _ -> new LinkedHashSet<>()).add(need);
+    private void add(String dependant, Requirement need) {
+        if (!need.anyOf.contains(dependant))
+            byDependant.computeIfAbsent(dependant, _ -> new LinkedHashSet<>()).add(need);
     }
 
     private static boolean promotes(Event event) {
@@ -201,6 +204,9 @@ final class Requirements {
         return comesUp ? members(event.resource(), promotes(event)) : List.of();
     }
 
+    /// Returns the ids of the primitives in the resource. A bundle stands for itself, unless its promoted role is meant.
+    ///
+    /// @param promoted whether only the primitives that can be promoted count
     private static List<String> members(Resource resource, boolean promoted) {
         return switch (resource) {
             case Primitive primitive ->
@@ -217,7 +223,7 @@ final class Requirements {
                             : members(resource.children().getFirst(), promoted);
             case Bundle bundle ->
                     promoted
-                            ? bundle.inner().map(it -> members(it, true)).orElse(List.of())
+                            ? bundle.inner().map(it -> members(it, /* promoted= */ true)).orElse(List.of())
                             : List.of(bundle.baseId());
         };
     }
