@@ -90,12 +90,16 @@ final class MissedHistory {
             triggers.acquire();
             for (int attempt = 0; attempt < pauses.size(); attempt++) {
                 long pause = pauses.get(attempt).toMillis();
+                // The pause is also the wait for another trigger, which begins the series anew.
                 if (triggers.tryAcquire(pause, TimeUnit.MILLISECONDS)) attempt = -1;
                 else tryOnce(self.get(), attempt == pauses.size() - 1);
             }
         }
     }
 
+    /// Announces this daemon, and asks each other host for the gaps.
+    ///
+    /// @param isLast whether this is the last attempt of the series
     private void tryOnce(Optional<Identity> self, boolean isLast) {
         try {
             if (self.isPresent()) peers.announce(self.get());

@@ -14,7 +14,7 @@ public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn
 
     /// The newest release that Systole knows. It is also assumed if no version is given.
     public static final PacemakerVersion NEWEST =
-            new PacemakerVersion(Version.parse("3.0.2"), false);
+            new PacemakerVersion(Version.parse("3.0.2"), /* concurrentFencingBuiltIn= */ false);
 
     /// Maps the cluster options that were renamed after 3.0.1 from their new name to their old one.
     private static final Map<String, String> OLD_OPTION_NAMES =
@@ -33,7 +33,7 @@ public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn
         var release = Version.parse(text);
         return release.parts().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PacemakerVersion(release, false));
+                : Optional.of(new PacemakerVersion(release, /* concurrentFencingBuiltIn= */ false));
     }
 
     /// Reads what `pacemakerd --features` prints.

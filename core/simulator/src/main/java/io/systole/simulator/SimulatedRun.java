@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Simulates the execution of a transition graph. Every step succeeds at once unless it is requested to fail, and its result is
-/// written to the simulated CIB.
+/// written to the simulated CIB. The log lines are worded as `crm_simulate` words them.
 final class SimulatedRun {
     private static final TaskName META_DATA = TaskName.of("meta-data");
 
@@ -68,6 +68,7 @@ final class SimulatedRun {
         return new RunOutcome(lines, outcome);
     }
 
+    /// Takes the next step that is ready and within the migration limit.
     private Optional<Step> next(TransitionRun run) {
         var next = run.next(migrations::admits);
         next.ifPresent(migrations::take);
@@ -148,12 +149,13 @@ final class SimulatedRun {
             if (!step.isMonitorRetry()) node.countFailure(failed, isFatal(step), now, this::log);
         });
         var recorded = RecordedOperation.of(step);
+        // The monitor after a migration gets a history entry of its own.
         if (step.meta("migration_check").isPresent())
             recorded = recorded.inEntry("migration-check");
         node.record(
                 List.of(shown, resource.id()),
                 recorded,
-                step.idWithNotes() - step.id(),
+                /* note= */ step.idWithNotes() - step.id(),
                 step.expectedExitCode(),
                 result(step, failure));
         return failure.isEmpty();
@@ -175,6 +177,7 @@ final class SimulatedRun {
     /// @param name the name in the request
     private record ForcedFailure(String name, int exitCode) {}
 
+    /// Returns the requested failure of this step, if any. A request may use either name of the resource, in any case.
     private Optional<ForcedFailure> forcedFailure(Step step, String shown, String id) {
         for (String specification : failures) {
             for (String name : List.of(shown, id)) {

@@ -67,6 +67,7 @@ final class HostOperations {
         if (!host.isUp()) return; // The controller will notice its loss.
         boolean isAgentCall =
                 !step.operation().equals(Task.CANCEL) && !step.operation().equals(Task.DELETE);
+        // A cancellation or deletion calls no agent, and succeeds after a moment.
         if (!isAgentCall) {
             if (step.operation().equals(Task.DELETE) && step.router().isEmpty())
                 host.forget(historyId(step));
@@ -79,7 +80,7 @@ final class HostOperations {
                                     node,
                                     key,
                                     step,
-                                    AgentResult.atOnce(key.expectedExitCode(), "", time.now()),
+                                    AgentResult.atOnce(key.expectedExitCode(), /* reason= */ "", time.now()),
                                     controller));
             return;
         }
@@ -109,6 +110,8 @@ final class HostOperations {
                 });
     }
 
+    /// Writes the step's result and its effects on the CIB, and reports it to the controller. A notification never counts
+    /// as failed.
     private void record(
             NodeRef node,
             TransitionKey key,
@@ -212,7 +215,7 @@ final class HostOperations {
         boolean isFatal =
                 step.operation().equals(Task.STOP)
                         || (step.operation().equals(Task.START) && isStartFailureFatal());
-        cibManager.change(node, it -> it.countFailure(operation, isFatal, time.now(), _ -> {}));
+        cibManager.change(node, it -> it.countFailure(operation, isFatal, time.now(), /* log= */ _ -> {}));
     }
 
     private boolean isStartFailureFatal() {
@@ -221,6 +224,7 @@ final class HostOperations {
                 .orElse(true);
     }
 
+    /// Sets the promotion score after a start, as the agent of a promotable clone would.
     private void setPromotionScore(NodeRef node, Step step) {
         String resource = historyId(step);
         if (!step.operation().equals(Task.START) || !resources.promotable().contains(resource))
@@ -238,10 +242,10 @@ final class HostOperations {
         if (!resource.provider().equals("pacemaker") || !resource.type().equals("remote")) return;
         var node = new NodeRef(new NodeName(resource.id()), resource.id());
         if (step.operation().equals(Task.START))
-            cibManager.change(node, it -> attributes.restore(node.name(), connected(it, true)));
+            cibManager.change(node, it -> attributes.restore(node.name(), connected(it, /* isConnected= */ true)));
         // The stop on the source after a live migration of the connection doesn't disconnect.
         if (step.operation().equals(Task.STOP) && !runsElsewhere(resource.id()))
-            cibManager.change(node, it -> connected(it, false));
+            cibManager.change(node, it -> connected(it, /* isConnected= */ false));
     }
 
     /// Records that a remote node is connected or disconnected. Either way, it is then unknown which resources run there.

@@ -61,9 +61,10 @@ public final class SimulatedCluster implements Cluster {
     }
 
     private final SimulatedTime time;
-    private final SimulatedCibManager document;
+    private final SimulatedCibManager cibManager;
     private final SequencedMap<NodeName, SimulatedHost> hosts = new LinkedHashMap<>();
     private final List<NodeName> remoteNodes;
+    /// Where resources really run, whatever the CIB says.
     private final ActualResources running;
     private final ConfiguredResources resources;
     private final OrphanedMigrations orphans;
@@ -84,7 +85,7 @@ public final class SimulatedCluster implements Cluster {
     ///
     /// @param configuration a whole CIB; its status is dropped, except for the [AgentAttributes]
     public SimulatedCluster(Element configuration, Setup setup) {
-        document =
+        cibManager =
                 new SimulatedCibManager(
                         CibValues.withStatus(configuration, Element.of("status"))
                                 .with("have-quorum", "0"));
@@ -98,7 +99,7 @@ public final class SimulatedCluster implements Cluster {
                 new OrphanedMigrations(
                         running,
                         time,
-                        (resource, host) -> host(host).reportSoon(resource, Optional.empty()));
+                        (resource, host) -> host(host).reportSoon(resource, /* exitCode= */ Optional.empty()));
         services = new SimulatedServices(this, time);
         agents =
                 new SimulatedAgents(
@@ -108,12 +109,12 @@ public final class SimulatedCluster implements Cluster {
                         remoteNodes,
                         services,
                         setup.seed());
-        for (NodeName name : CibValues.hosts(document.current()).keySet())
+        for (NodeName name : CibValues.hosts(cibManager.current()).keySet())
             hosts.put(name, new SimulatedHost(name, time, agents, setup.faults()));
-        var operations = new HostOperations(this::host, document, time, resources, attributes);
+        var operations = new HostOperations(this::host, cibManager, time, resources, attributes);
         controller = new SimulatedController(this, operations, time, setup.scheduling());
         facts = new SimulatedFacts(this, time, agents);
-        membership = new SimulatedMembership(this, time, document, controller, orphans, attributes);
+        membership = new SimulatedMembership(this, time, cibManager, controller, orphans, attributes);
         resourceFaults = new ResourceFaults(this, agents, orphans);
     }
 
@@ -141,12 +142,12 @@ public final class SimulatedCluster implements Cluster {
 
     @Override
     public Element document() {
-        return document.current();
+        return cibManager.current();
     }
 
     @Override
     public void watch(Consumer<Element> newListener) {
-        document.watch(newListener);
+        cibManager.watch(newListener);
     }
 
     /// Starts simulating everything that `systoled` does for VMs on each host.
@@ -181,12 +182,12 @@ public final class SimulatedCluster implements Cluster {
 
     /// Sets a transient attribute of the host, which aborts a running transition.
     void report(NodeName host, String attribute, String value) {
-        document.change(host, it -> it.setAttribute(attribute, value));
+        cibManager.change(host, it -> it.setAttribute(attribute, value));
         controller.changed();
     }
 
     void withdraw(NodeName host, String attribute) {
-        document.change(host, it -> it.removeAttribute(attribute));
+        cibManager.change(host, it -> it.removeAttribute(attribute));
         controller.changed();
     }
 
@@ -261,13 +262,13 @@ public final class SimulatedCluster implements Cluster {
 
     @Override
     public ClusterReply change(Element basis, Element changed) {
-        if (!CibValues.hasSameConfiguration(basis, document.current()))
+        if (!CibValues.hasSameConfiguration(basis, cibManager.current()))
             return new ClusterReply.Refused("the configuration has changed meanwhile");
-        if (CibValues.hasSameConfiguration(document.current(), changed))
+        if (CibValues.hasSameConfiguration(cibManager.current(), changed))
             return ClusterReply.accepted();
-        Element status = document.current().child("status").orElseGet(() -> Element.of("status"));
-        document.configure(
-                document.current().withChildren(CibValues.withStatus(changed, status).children()));
+        Element status = cibManager.current().child("status").orElseGet(() -> Element.of("status"));
+        cibManager.configure(
+                cibManager.current().withChildren(CibValues.withStatus(changed, status).children()));
         controller.changed();
         return ClusterReply.accepted();
     }
@@ -289,8 +290,8 @@ public final class SimulatedCluster implements Cluster {
     /// Cleans up the resource on one host. The history of a host that is not a member stays.
     void forget(String resource, NodeName host) {
         host(host).forget(resource);
-        document.change(host, it -> it.removeFailures(resource));
-        if (membership.isMember(host)) document.change(host, it -> it.removeHistory(resource));
+        cibManager.change(host, it -> it.removeFailures(resource));
+        if (membership.isMember(host)) cibManager.change(host, it -> it.removeHistory(resource));
     }
 
     /// Begins the fencing, which completes as simulated time passes.
@@ -340,7 +341,7 @@ public final class SimulatedCluster implements Cluster {
 
     @Override
     public DaemonReports reports() {
-        return DaemonReportsCache.uncached(this, reportAttributes(), List.of());
+        return DaemonReportsCache.uncached(this, reportAttributes(), /* failures= */ List.of());
     }
 
     public ReportAttributes reportAttributes() {

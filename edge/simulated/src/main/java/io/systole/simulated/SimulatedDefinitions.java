@@ -18,11 +18,13 @@ import java.util.stream.Stream;
 /// Simulates managed definitions: a [SimulatedGuest] for each VM, and a [DefinitionHost] for each host. The hosts poll each second,
 /// so such a cluster always has a next event.
 public final class SimulatedDefinitions implements ActualResources.Listener {
+    /// A copy of a definition, and when the agent has read it.
     private record Read(DefinitionCopy copy, Instant at) {}
 
     private final SimulatedCluster cluster;
     private final Map<String, SimulatedGuest> guests = new LinkedHashMap<>();
     private final Map<NodeName, DefinitionHost> hosts = new LinkedHashMap<>();
+    /// What each starting VM has read. The guest boots from this copy, even if the file changes during the start.
     private final Map<String, Read> starting = new HashMap<>();
     private UnaryOperator<DefinitionHelper> alteration = it -> it;
 
@@ -31,19 +33,20 @@ public final class SimulatedDefinitions implements ActualResources.Listener {
         var threads = new SimulatedThreads(time);
         for (SimulatedHost it : cluster.hosts()) {
             var host = new DefinitionHost(cluster, this, time, threads, it.name());
+            // The daemons start at different times, so that they don't poll in step.
             time.after(Duration.ofMillis(290L * hosts.size()), host::keepDaemonRunning);
             hosts.put(it.name(), host);
         }
         for (String vm : cluster.resources().vms()) {
             var guest = new SimulatedGuest(vm);
             guests.put(vm, guest);
-            var first = DefinitionCopy.next(guest.definition(1, guest.image()), Stream.empty());
+            var first = DefinitionCopy.next(guest.definition(/* definedCpus= */ 1, guest.image()), /* known= */ Stream.empty());
             hosts.values().forEach(it -> it.copies().put(vm, first));
             Element document = cluster.document();
             cluster.change(
                     document,
                     DefinitionNotes.NONE
-                            .withVersion(first.version().orElseThrow(), List.of())
+                            .withVersion(first.version().orElseThrow(), /* lacking= */ List.of())
                             .in(document, vm));
         }
     }

@@ -128,6 +128,7 @@ final class FaultCommands {
                 });
     }
 
+    /// Returns the host that is named at this position of the command line.
     private NodeName host(int position) {
         var names = cluster.hosts().stream().map(host -> host.name().value()).toList();
         return new NodeName(name(position, "host", names));
@@ -143,6 +144,7 @@ final class FaultCommands {
         throw new Failure(Failure.USAGE, "Which %s? %s".formatted(kind, NameLookup.all(known)));
     }
 
+    /// Returns the number at this position of the command line, or 1 if there is none.
     private int times(int position) {
         int times = position < words.size() ? LenientParser.atLeast(words.get(position), 0) : 1;
         if (times > 0) return times;

@@ -74,9 +74,11 @@ final class InputFiles {
     private final List<Head> others = new ArrayList<>();
 
     private final Map<String, SearchResult.Text> cachedMembers = new HashMap<>();
+    /// The limit for `cachedMembers`, in bytes; see [#HELD_BYTES].
     private final int mostHeld;
     private final Consumer<InputProblem> problems;
     private final ProgressBar progress;
+    /// The size of all archive members that the first pass has seen so far.
     private long memberBytes;
 
     InputFiles(
@@ -90,7 +92,7 @@ final class InputFiles {
         try (var work =
                 new OrderedExecutor<Read<Head>>(read -> unwrap(read).ifPresent(this::addHead))) {
             for (Path source : sources)
-                new CibFileSearch(limits, _ -> true, found -> work.add(headTask(source, found)))
+                new CibFileSearch(limits, /* wanted= */ _ -> true, found -> work.add(headTask(source, found)))
                         .leavingInputsCompressed()
                         .search(source);
             work.finish();
@@ -240,6 +242,7 @@ final class InputFiles {
         sources.forEach(search.leavingInputsCompressed()::search);
     }
 
+    /// Decompresses and parses a file that is in memory.
     private Read<Element> document(SearchResult.Text file) {
         return unpacked(
                         file.name(),
@@ -248,9 +251,10 @@ final class InputFiles {
                 .then(this::parsed);
     }
 
+    /// Decompresses a single file, which `how` passes to a search.
     private Read<SearchResult.Text> unpacked(String name, Consumer<CibFileSearch> how) {
         var found = new ArrayList<SearchResult>();
-        how.accept(new CibFileSearch(limits, _ -> false, found::add));
+        how.accept(new CibFileSearch(limits, /* wanted= */ _ -> false, found::add));
         if (found.isEmpty()) return Read.damaged(name, "it contains no CIB");
         return switch (found.getFirst()) {
             case SearchResult.Text text ->

@@ -12,7 +12,7 @@ import java.util.Optional;
 ///                   files replace them
 record StateOptions(Optional<String> directory, List<HostUse.Role> resets, boolean takesGuest) {
     static StateOptions in(Optional<String> directory) {
-        return new StateOptions(directory, List.of(), false);
+        return new StateOptions(directory, /* resets= */ List.of(), /* takesGuest= */ false);
     }
 
     /// Returns the name of a state file in options and on the hosts.

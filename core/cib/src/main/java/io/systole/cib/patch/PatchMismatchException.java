@@ -7,6 +7,7 @@ final class PatchMismatchException extends Exception {
     private final String reason;
 
     PatchMismatchException(String reason) {
+        // The exception has no cause, no suppression and no stack trace.
         super(reason, null, false, false);
         this.reason = reason;
     }

@@ -90,7 +90,7 @@ final class ResourceReader {
                         blocks.blocks(element, "instance_attributes"),
                         blocks.blocks(element, "utilization"),
                         operations(element),
-                        Optional.empty()));
+                        /* template= */ Optional.empty()));
     }
 
     /// The resource's own blocks follow those of the template, because among blocks with equal scores the later one takes
@@ -102,7 +102,7 @@ final class ResourceReader {
                 concatenated(
                         template.instanceAttributes, blocks.blocks(element, "instance_attributes")),
                 concatenated(template.utilization, blocks.blocks(element, "utilization")),
-                merged(element, template),
+                mergedOperations(element, template),
                 Optional.of(template.element.id()));
     }
 
@@ -134,7 +134,7 @@ final class ResourceReader {
 
     /// Returns the resource's own operations, then the template's. An own operation overrides the template's operations with the
     /// same name and role. A resource whose `operations` element is an `id-ref` inherits none.
-    private List<OperationDefinition> merged(Element element, Template template) {
+    private List<OperationDefinition> mergedOperations(Element element, Template template) {
         var own = element.child("operations");
         if (own.isEmpty()) return template.operations;
         if (own.get().attribute("id-ref").isPresent()) return operations(element);
@@ -151,7 +151,8 @@ final class ResourceReader {
         return List.copyOf(operations);
     }
 
-    /// Identifies the operation of a template that is overridden. The interval does not matter.
+    /// Identifies the operation of a template that is overridden. The interval does not matter, and the unpromoted role
+    /// counts as `started`.
     private record NameAndRole(TaskName name, String role) {
         static NameAndRole of(OperationDefinition operation) {
             String role = operation.attribute("role", "started").toLowerCase(Locale.ROOT);
@@ -187,7 +188,7 @@ final class ResourceReader {
                                 blocks.blocks(element, "meta_attributes"),
                                 blocks.blocks(element, "instance_attributes"),
                                 blocks.blocks(element, "utilization"),
-                                kind(element).equals("master"),
+                                /* legacyMaster= */ kind(element).equals("master"),
                                 child));
     }
 

@@ -23,6 +23,7 @@ final class DomainUses {
         this.uuid = uuid;
         domain.children("devices").flatMap(it -> it.children().stream()).forEach(this::device);
         domain.children("os").forEach(os -> boot(os, name, domain.child("bootloader").isPresent()));
+        // The state files are the TPM state and the UEFI variables.
         if (!DomainXml.mayHaveState(domain)) uses.removeIf(HostUse::isState);
         processor(domain);
         if (domain.child("launchSecurity").isPresent())
@@ -80,6 +81,7 @@ final class DomainUses {
                 if (value(device, "source", "startupPolicy").equals("optional"))
                     obstacle(Kind.POSSIBLE, "an optional device of its host");
                 else passedThrough(device);
+                // A writable SCSI device is a disk that only this host has.
                 if (type.equals("scsi") && device.child("readonly").isEmpty())
                     DomainXml.below(device, "source", "adapter")
                             .forEach(it ->
@@ -241,6 +243,7 @@ final class DomainUses {
                         .orElse("/var/lib/libvirt/qemu/nvram/%s_VARS.fd".formatted(name)));
     }
 
+    /// Records the CPU settings with which libvirt refuses a migration, or may refuse it.
     private void processor(Element domain) {
         boolean hasInvariantTsc =
                 DomainXml.below(domain, "cpu", "feature")

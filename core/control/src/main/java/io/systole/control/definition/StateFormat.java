@@ -19,8 +19,8 @@ public record StateFormat(String name, String firmware, String template) {
                             .map(it -> "TPM " + it.attribute("version", "2.0"))
                             .findFirst()
                             .orElse(""),
-                    "",
-                    "");
+                    /* firmware= */ "",
+                    /* template= */ "");
         Optional<Element> loader = DomainXml.below(root, "os", "loader").findFirst();
         Optional<Element> nvram = DomainXml.below(root, "os", "nvram").findFirst();
         String firmware = loader.map(it -> it.text().strip()).orElse("");

@@ -91,8 +91,8 @@ final class XenConfig {
                 settings.getOrDefault("disk", List.of()).stream()
                         .flatMap(it -> describeRemote(it).stream())
                         .toList(),
-                Optional.empty(),
-                true);
+                /* stateCopy= */ Optional.empty(),
+                /* isTpmKept= */ true);
     }
 
     /// Returns the name under which `xl create` starts the guest, even from an invalid file; empty if there is none.

@@ -24,6 +24,7 @@ final class CapacityDiagnostic {
         var needs = needs(cluster);
         boolean hasCapacities =
                 hosts.stream().allMatch(it -> capacities(cluster, it).containsAll(needs));
+        // A placement strategy is advised only if a simulation shows that it interrupts nothing.
         Optional<Fix> fix =
                 hasCapacities
                         ? cluster.advisor()
@@ -31,7 +32,7 @@ final class CapacityDiagnostic {
                                 .filter(it -> it.consequences().interruptions().isEmpty())
                         : Optional.empty();
         NextStep next = NextStep.of(fix);
-        String how =
+        String fixAdvice =
                 hasCapacities
                         ? (fix.isEmpty()
                                 ? " Don't set it yet: the VMs would not fit the configured capacities, now or in a drain."
@@ -46,7 +47,7 @@ final class CapacityDiagnostic {
                             "The VMs of %s need %d MB, and the other hosts have %d MB free."
                                     .formatted(shortage.host(), shortage.wanted(), shortage.free()),
                             "If %s is lost or drained, they don't fit elsewhere. Without placement-strategy the scheduler overfills hosts.%s"
-                                    .formatted(shortage.host(), how),
+                                    .formatted(shortage.host(), fixAdvice),
                             next));
         if (!shortages.isEmpty()) return;
         if (hosts.stream().anyMatch(it -> it.memory().isPresent()))
@@ -54,7 +55,7 @@ final class CapacityDiagnostic {
                     new Finding(
                             Finding.Severity.WARNING,
                             "Utilization is configured, but has no effect without placement-strategy.",
-                            "The scheduler may start more VMs on a host than fit there." + how,
+                            "The scheduler may start more VMs on a host than fit there." + fixAdvice,
                             next));
         else
             found.accept(
@@ -62,7 +63,7 @@ final class CapacityDiagnostic {
                             Finding.Severity.ADVICE,
                             "The cluster does not know how much memory its hosts have.",
                             "After a host failure it may start more VMs on another host than fit there. Each VM needs a utilization, too; VirtualDomain sets hv_memory itself."
-                                    + how,
+                                    + fixAdvice,
                             next));
     }
 

@@ -25,6 +25,7 @@ final class DrainDiagnostic {
         // While one host is drained, a drain of a second host would often be impossible.
         if (cluster.status().protection().level() == Level.IN_MAINTENANCE) return;
         Audit audit = cluster.audit().get();
+        // HostLossDiagnostic reports the loss of a host, and a missing promoted instance.
         var findings =
                 audit.findings().stream()
                         .filter(it ->

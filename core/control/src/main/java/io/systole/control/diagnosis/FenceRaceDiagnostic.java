@@ -50,14 +50,17 @@ final class FenceRaceDiagnostic {
         hosts.sort(Comparator.comparingInt(it -> -cluster.observe().runningOn(it).size()));
         NodeName busy = hosts.getFirst();
         NodeName other = hosts.getLast();
+        // There is no race if a host can't be switched off, or if the two delays differ or may
+        // differ.
         if (devices(busy).isEmpty()
                 || devices(other).isEmpty()
-                || !delay(busy).equals(delay(other))
+                || !fixedDelay(busy).equals(fixedDelay(other))
                 || hosts.stream().anyMatch(this::hasRandomDelay)
                 || hasPriorityDelay()) return Optional.empty();
         String device = devices(busy).getFirst();
         // A delay postpones the fencing of its target, so the host with more resources should have
-        // the longer one. A device that fences both hosts gets a random delay instead.
+        // the longer one: the other host's delay is removed if it has one, or else the busy host
+        // gets one. A device that fences both hosts gets a random delay instead.
         Function<RemedyFactory, Stream<Remedy>> change =
                 devices(other).contains(device)
                         ? it ->
@@ -71,7 +74,7 @@ final class FenceRaceDiagnostic {
                         "%s may fence each other at once: %s."
                                 .formatted(
                                         NameList.and(cluster.clusterNodes()),
-                                        delay(busy).isZero()
+                                        fixedDelay(busy).isZero()
                                                 ? "no fence device has a delay"
                                                 : "their fence devices have the same delay"),
                         "When the network between them fails, both may be switched off, with all their VMs. A delay lets one win."
@@ -81,6 +84,7 @@ final class FenceRaceDiagnostic {
                         NextStep.checked(() -> advisor.confirm(change))));
     }
 
+    /// Returns the fence devices that can switch the host off.
     private List<String> devices(NodeName host) {
         return FenceDevices.reaching(cluster.document(), host).stream()
                 .filter(it ->
@@ -101,7 +105,7 @@ final class FenceRaceDiagnostic {
     }
 
     /// Returns the sum of Pacemaker's fixed delay and the agent's own.
-    private Duration delay(NodeName host) {
+    private Duration fixedDelay(NodeName host) {
         return delay(host, BASE).plus(delay(host, "delay"));
     }
 

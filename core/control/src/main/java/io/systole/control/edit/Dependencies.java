@@ -50,7 +50,7 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
                                     /* then= */ first,
                                     kind,
                                     onMove,
-                                    true,
+                                    /* symmetrical= */ true,
                                     "start",
                                     "start"))
                     : Optional.empty();

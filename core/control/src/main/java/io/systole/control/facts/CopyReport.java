@@ -23,6 +23,7 @@ public record CopyReport(
         /// The copy is newer than the version in the CIB. The program that wrote the copy has ended before it could update the
         /// CIB, or an earlier configuration was restored.
         NEWER,
+        /// The copy differs from the current version, and Systole has not written it.
         EDITED;
 
         public static State of(Optional<DefinitionCopy> copy, DefinitionVersion current) {
@@ -46,11 +47,11 @@ public record CopyReport(
     /// @param others all hosts but the reporting one
     public DefinitionNotes appliedTo(DefinitionNotes notes, NodeName host, List<NodeName> others) {
         return switch (state) {
-            case CURRENT, UNNUMBERED -> notes.withHost(host, false);
-            case OLDER -> notes.withHost(host, true);
-            case NEWER -> notes.withVersion(version.orElseThrow(), isShared ? List.of() : others);
+            case CURRENT, UNNUMBERED -> notes.withHost(host, /* isOutdated= */ false);
+            case OLDER -> notes.withHost(host, /* isOutdated= */ true);
+            case NEWER -> notes.withVersion(version.orElseThrow(), /* lacking= */ isShared ? List.of() : others);
             // The file will appear when the cluster starts the VM's storage on this host.
-            case MISSING -> isShared ? notes.withHost(host, false) : notes;
+            case MISSING -> isShared ? notes.withHost(host, /* isOutdated= */ false) : notes;
             case EDITED -> notes;
         };
     }

@@ -73,6 +73,7 @@ public final class DefinitionPrecheck {
         return results;
     }
 
+    /// Returns a finding if the definition calls for a parameter of the agent that the resource lacks.
     private static Optional<PrecheckResult> missingParameter(Guest vm, Definition definition) {
         Predicate<String> isMissing =
                 name ->
@@ -90,15 +91,17 @@ public final class DefinitionPrecheck {
                 : Optional.empty();
     }
 
-    /// The host chooses the script that connects a guest, so the name means Open vSwitch if the host has such a switch.
+    /// Returns the bridge to check. Under Xen a name such as `br0.100` may mean VLAN 100 on the Open vSwitch `br0`. The
+    /// host chooses the script that connects a guest, so the name has that meaning if the host has such a switch: a bridge
+    /// that is ready, but is no Linux bridge.
     private String bridgeName(String name, HostFiles host) {
-        String other = kind.switchOf(name);
+        String switchName = kind.switchOf(name);
         boolean isSwitch =
-                !other.equals(name)
+                !switchName.equals(name)
                         && (name.contains(":") || host.bridge(name) == HostFiles.Bridge.MISSING)
-                        && host.bridge(other) == HostFiles.Bridge.READY
-                        && !host.exists("/sys/class/net/%s/bridge".formatted(other));
-        return isSwitch ? other : name;
+                        && host.bridge(switchName) == HostFiles.Bridge.READY
+                        && !host.exists("/sys/class/net/%s/bridge".formatted(switchName));
+        return isSwitch ? switchName : name;
     }
 
     private static Optional<PrecheckResult> bridge(String vm, String name, HostFiles host) {

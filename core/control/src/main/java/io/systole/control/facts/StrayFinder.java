@@ -26,6 +26,9 @@ import java.util.Set;
 /// - the resource agent on this host can't see the guest,
 /// - the histories don't show the guest on this host, and no migration explains that, or
 /// - another host reports the same guest.
+///
+/// A guest in one of these cases is *suspect*, and *confirmed* once it is reported. In the first case it is also called
+/// *hidden*.
 public final class StrayFinder {
     /// How often a report is renewed: well within [HostFact.Running#LIFETIME]. Each renewal changes the CIB, which aborts the
     /// running transition.
@@ -45,7 +48,9 @@ public final class StrayFinder {
     }
 
     private final NodeName host;
+    /// Since when each VM has been suspect.
     private Map<String, Instant> firstSeen = Map.of();
+    /// The domains of the previous scan.
     private Set<String> formerDomains = Set.of();
     private Map<String, HostFact.Running> reports = Map.of();
 
@@ -79,8 +84,8 @@ public final class StrayFinder {
 
     /// Updates the reports from one scan of the hypervisor.
     ///
-    /// @param names   by VM
-    /// @param domains by name
+    /// @param names   the name of each VM's domain, by VM
+    /// @param domains the state of each domain on this host, by its name
     public void update(Snapshot cluster, Map<String, GuestName> names, Map<String, State> domains) {
         if (domains.isEmpty()) {
             forget();
@@ -92,7 +97,8 @@ public final class StrayFinder {
         names.forEach((vm, name) -> {
             State state = domains.get(name.domain());
             if (state == null || !scan.isSuspect(vm, name)) return;
-            // A hidden guest that is arriving is watched closely.
+            // A paused domain may be a migration that is arriving. It is tracked only if it is
+            // hidden, or has been reported already.
             if (state == State.RUNNING || name.isHidden() || reports.containsKey(vm))
                 seen.put(vm, firstSeen.getOrDefault(vm, cluster.now()));
             if (reports.containsKey(vm) || (state == State.RUNNING && scan.isConfirmed(vm, name)))
@@ -103,6 +109,7 @@ public final class StrayFinder {
         reports = confirmed;
     }
 
+    /// Returns the VM's present report, or a new one if that is due for renewal or no longer true.
     private HostFact.Running report(String vm, GuestName name, Instant now) {
         return Optional.ofNullable(reports.get(vm))
                 .filter(it ->
@@ -146,8 +153,12 @@ public final class StrayFinder {
             PrimitiveState state = states.get(vm);
             if (state == null) return false;
             MigrationState migration = state.migration();
+            // The scheduler knows that an agent may miss this guest, so the histories prove
+            // nothing.
             if (migration.isOutOfSight()) return true;
             if (recorded.contains(vm)) return false;
+            // A reported guest stays suspect. Any other is explained if the scheduler sees it here,
+            // if it is in doubt, or if it is migrating.
             return reports.containsKey(vm)
                     || !(state.nodes().contains(host)
                             || migration.isInDoubt()

@@ -56,6 +56,8 @@ public final class ClusterEventFinder {
 
         Map<String, MigrationReport> reports = MigrationReport.all(document);
         last = document;
+        // `ClusterChanges` finds what is new in this CIB. The rest of this method turns that into
+        // events.
         var news = changes.in(document, now);
         for (HostEvent event : news.hosts()) {
             events.add(new ClusterEvent.MembershipChanged(event.host(), event.what()));
@@ -136,6 +138,7 @@ public final class ClusterEventFinder {
         String resource = operation.resource();
         NodeName host = operation.host();
         String failure = operation.failure().orElseThrow();
+        // The text of the generic exit code would tell the operator nothing.
         boolean isGenericError = failure.equalsIgnoreCase(ExitCode.text(ExitCode.ERROR));
         String reason = isGenericError ? "" : Secrets.of(last).maskedIn(failure);
         return Optional.ofNullable(

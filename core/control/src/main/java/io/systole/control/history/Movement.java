@@ -31,7 +31,7 @@ public record Movement(
             Optional<NodeName> to,
             Instant began,
             Result result) {
-        this(resource, manner, from, to, began, result, Optional.empty(), false);
+        this(resource, manner, from, to, began, result, /* down= */ Optional.empty(), /* isAfterLoss= */ false);
     }
 
     public enum Manner {
@@ -77,25 +77,26 @@ public record Movement(
     }
 
     /// Adds the downtime that this start has ended. The start becomes a restart if the resource was lost with its host.
-    Movement after(DowntimeTracker.Down end) {
+    /// A successful restart then counts from the loss.
+    Movement after(DowntimeTracker.Down downtime) {
         if (manner != Manner.STARTED && manner != Manner.RESTARTED) return this;
         // If changes of the CIB were missed, the loss may be dated later than the start.
-        Instant since = end.since().isBefore(began) ? end.since() : began;
+        Instant since = downtime.since().isBefore(began) ? downtime.since() : began;
         Optional<Duration> time =
                 result instanceof Result.Done(var took, _)
                         ? Optional.of(Duration.between(since, began).plus(took))
                         : Optional.empty();
-        if (end.lostHost().isEmpty())
-            return new Movement(resource, manner, from, to, began, result, time, false);
+        if (downtime.lostHost().isEmpty())
+            return new Movement(resource, manner, from, to, began, result, time, /* isAfterLoss= */ false);
         return new Movement(
                 resource,
                 Manner.RESTARTED,
-                end.lostHost(),
+                downtime.lostHost(),
                 to,
                 time.isPresent() ? since : began,
                 time.<Result>map(Result.Done::new).orElse(result),
                 time,
-                true);
+                /* isAfterLoss= */ true);
     }
 
     /// Masks the secrets in the reason of a failure, because an agent may quote its parameters.

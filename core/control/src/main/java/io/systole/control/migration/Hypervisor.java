@@ -64,7 +64,7 @@ public interface Hypervisor {
     /// @param isGuestGone the hypervisor has answered that the guest does not run here
     record Unknown(String cause, boolean isGuestGone) implements Job {
         public Unknown(String cause) {
-            this(cause, false);
+            this(cause, /* isGuestGone= */ false);
         }
     }
 

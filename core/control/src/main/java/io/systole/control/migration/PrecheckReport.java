@@ -65,6 +65,7 @@ public record PrecheckReport(Instant at, long request, String boot, List<Prechec
     /// which are many and alike, list several VMs in one entry.
     private List<String> entries() {
         var entries = new ArrayList<String>();
+        // The VMs that have each warning.
         var shared = new LinkedHashMap<String, List<String>>();
         for (PrecheckResult result :
                 results.stream()

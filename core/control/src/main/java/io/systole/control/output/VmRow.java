@@ -16,6 +16,7 @@ import java.util.Optional;
 ///
 /// @param target the host to which the VM is migrating
 /// @param share  how much of the migration is done, in percent, if known
+/// @param note   a detail of the VM's state, as a clause
 /// @param lasted how long the migration has lasted, if known
 /// @param details of the migration, such as its timeout
 /// @param isSuspended whether the hypervisor reports the guest as paused or suspended, which the cluster does not notice
@@ -41,17 +42,17 @@ public record VmRow(
                 state,
                 target,
                 share,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                false);
+                /* note= */ Optional.empty(),
+                /* lasted= */ Optional.empty(),
+                /* details= */ List.of(),
+                /* isSuspended= */ false);
     }
 
     static VmRow of(PlacedResource resource) {
-        return of(resource, resource.note(), Optional.empty(), false);
+        return of(resource, resource.note(), /* lasted= */ Optional.empty(), /* isSuspended= */ false);
     }
 
-    /// Returns the row of a VM. A note that the protection verdict above the table has already is not repeated.
+    /// Returns the row of a VM. If the summary above the table already has the VM's note, the row only refers to it.
     static VmRow of(PlacedResource vm, ClusterStatus status) {
         String summary = status.protection().sentence();
         return of(

@@ -56,6 +56,7 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
                                         impact.fix(outage.resource()),
                                         byResource.getOrDefault(outage.resource(), List.of())))
                         .toList();
+        // A failing migration ends the transition early.
         Duration ends =
                 steps.stream()
                         .filter(PlannedStep::fails)
@@ -124,6 +125,7 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
 
     private static PlannedOutage outage(
             Outage outage, Optional<Fix> fix, List<TimedStep> ownSteps) {
+        // Without a stop, the resource is down from the beginning of the transition.
         Optional<Duration> began = find(ownSteps, Task.STOP).map(TimedStep::begins);
         Optional<Long> seconds =
                 outage.to()

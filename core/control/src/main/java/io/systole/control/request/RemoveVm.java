@@ -65,6 +65,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
         return notes;
     }
 
+    /// Returns the resources that the VM must run with.
     private List<String> needs(ChangePlan plan) {
         return Dependencies.of(plan.before().cib()).colocations().stream()
                 .filter(it -> it.resource().equals(vm) && it.points().isInfinity())
@@ -110,6 +111,8 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
                         .findFirst();
         if (doubt.isPresent()) return Optional.of(doubt.get().describe());
         if (isStopping) return RefusalReasons.whyNotStopped(plan, vm);
+        // The release switches off the cluster option that stops removed resources. Refuse if the
+        // plan would stop the VM all the same.
         return plan.schedule().explanation().summary().changes().stream()
                 .filter(it -> it.resource().equals(vm) && it.verb() == ResourceChange.Verb.STOP)
                 .findFirst()

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /// The request of `systole config rollback`, which restores an earlier configuration.
 ///
 /// @param number of that configuration, as `systole config history` reports it
+/// @param earlier the CIB with that configuration
 /// @param seen   the CIB on which the operator's preview was based. The request is refused if the configuration has changed since
 public record RestoreConfiguration(String number, Element earlier, Element seen)
         implements Request {

@@ -19,7 +19,8 @@ import java.util.Optional;
 
 /// Finds the [InterruptionOrigin] of a planned outage among the scheduler's reasons for it.
 ///
-/// @param down the resources that earlier plans have interrupted. This plan's reasons don't include the original cause.
+/// @param down the resources that earlier plans have interrupted, by name. Their origin is reused, because this plan's
+///     reasons no longer include it
 record OriginSearch(
         SavedInput input,
         Explanation explanation,
@@ -30,6 +31,7 @@ record OriginSearch(
     /// the origin of an earlier interruption of the root, a requested stop, a failed operation, and the scheduler's cause.
     InterruptionOrigin of(Outage outage) {
         String root = outage.root().resource();
+        // The constraints by which the interruption has spread from the root to this resource.
         List<String> rules = root.equals(outage.resource()) ? List.of() : outage.rules();
         InterruptionAssessment earlier = down.get(root);
         if (earlier != null)
@@ -48,18 +50,19 @@ record OriginSearch(
                         .findFirst()
                         .orElse(outage.from());
         String name = InstanceName.base(root);
-        if (reasons.contains(new Reason.Disabled(name, true)))
+        if (reasons.contains(new Reason.Disabled(name, /* requested= */ true)))
             return new InterruptionOrigin(InterruptionTrigger.STOP_REQUESTED, name, host, rules);
 
         InterruptionCause cause = ofRoot.map(Outage::kind).orElse(InterruptionCause.REARRANGED);
         var failure = failure(reasons, name, cause);
         if (failure.isPresent())
             return new InterruptionOrigin(
-                    trigger(failure.get()), failure.get().resource(), failure.get().node(), rules);
-        return new InterruptionOrigin(trigger(cause, reasons, name, host), name, host, rules);
+                    triggerOfFailure(failure.get()), failure.get().resource(), failure.get().node(), rules);
+        return new InterruptionOrigin(triggerOfCause(cause, reasons, name, host), name, host, rules);
     }
 
     /// Returns the resource's latest failure. If the cause lies elsewhere, returns the failure of a resource that it needs.
+    /// That resource must not have been stopped since it failed, which `IN_DOUBT` means here.
     private Optional<Reason.Failure> failure(
             List<Reason> reasons, String resource, InterruptionCause cause) {
         var all =
@@ -78,7 +81,7 @@ record OriginSearch(
         };
     }
 
-    private static InterruptionTrigger trigger(Reason.Failure failure) {
+    private static InterruptionTrigger triggerOfFailure(Reason.Failure failure) {
         if (failure.operation().isMigration()) return InterruptionTrigger.MIGRATION_FAILED;
         if (!failure.operation().equals(Task.MONITOR)) return InterruptionTrigger.OPERATION_FAILED;
         return failure.value().equalsIgnoreCase(ExitCode.text(ExitCode.NOT_RUNNING))
@@ -86,7 +89,7 @@ record OriginSearch(
                 : InterruptionTrigger.MONITOR_FAILED;
     }
 
-    private InterruptionTrigger trigger(
+    private InterruptionTrigger triggerOfCause(
             InterruptionCause cause, List<Reason> reasons, String resource, NodeName host) {
         if (cause == InterruptionCause.HOST_LOST)
             return histories.isMember(host)
@@ -103,9 +106,9 @@ record OriginSearch(
             case TICKET_LOST -> InterruptionTrigger.TICKET_LOST;
             case DEFINITION_CHANGED -> InterruptionTrigger.DEFINITION_CHANGED;
             case NO_PLACE ->
-                    departure(reasons, resource, host).orElse(InterruptionTrigger.NO_PLACE);
-            case RELOCATED -> departure(reasons, resource, host).orElse(InterruptionTrigger.MOVED);
-            default -> departure(reasons, resource, host).orElse(InterruptionTrigger.REARRANGED);
+                    reasonToLeave(reasons, resource, host).orElse(InterruptionTrigger.NO_PLACE);
+            case RELOCATED -> reasonToLeave(reasons, resource, host).orElse(InterruptionTrigger.MOVED);
+            default -> reasonToLeave(reasons, resource, host).orElse(InterruptionTrigger.REARRANGED);
         };
     }
 
@@ -127,7 +130,7 @@ record OriginSearch(
     }
 
     /// Returns why the resource has to leave the host, if the reasons show a new definition, a request, a standby or a shutdown.
-    private static Optional<InterruptionTrigger> departure(
+    private static Optional<InterruptionTrigger> reasonToLeave(
             List<Reason> reasons, String resource, NodeName host) {
         if (reasons.contains(new Reason.DefinitionChanged(resource)))
             return Optional.of(InterruptionTrigger.DEFINITION_CHANGED);

@@ -105,6 +105,7 @@ public final class CibMasking {
     public static Unmasked unmasked(
             Element given, Element present, Function<String, Optional<Element>> past) {
         var now = ConfiguredValues.of(present);
+        // The values of each past configuration that a mask names, looked up on first use.
         var former = new HashMap<String, Map<ConfiguredValues.Place, String>>();
         var unknown = new ArrayList<String>();
         Element whole =

@@ -93,12 +93,12 @@ public record PlacedResource(
                             it.source(),
                             it.target(),
                             began,
-                            Optional.empty(),
-                            OptionalLong.empty(),
-                            OptionalLong.empty(),
+                            /* share= */ Optional.empty(),
+                            /* rate= */ OptionalLong.empty(),
+                            /* left= */ OptionalLong.empty(),
                             limit.map(Duration::toSeconds),
-                            OptionalLong.empty(),
-                            OptionalLong.empty()));
+                            /* round= */ OptionalLong.empty(),
+                            /* throttle= */ OptionalLong.empty()));
         }
 
         Migration with(MigrationProgress progress) {

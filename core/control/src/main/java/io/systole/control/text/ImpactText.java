@@ -70,6 +70,7 @@ public final class ImpactText {
                                 Comparator.comparing(it ->
                                         !InstanceName.base(it.resource()).equals(it.resource())))
                         .toList()) {
+            // A resource in doubt has been listed above.
             if (impact.doubts().stream().anyMatch(it -> it.resource().equals(stay.resource())))
                 continue;
             text.paragraph("  ", stay.describe());

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Describes the state of a maintenance run in sentences, with advice if it needs the operator.
+/// Describes the state of a maintenance run in sentences, with advice if it needs the operator. A [Remark] is something
+/// unusual about a host's turn, such as failed work or an abort.
 public final class MaintenanceText {
     private MaintenanceText() {}
 
@@ -84,7 +85,8 @@ public final class MaintenanceText {
                             .orElse(interrupted + skipAdvice));
         }
         if (rebootAdvice.isPresent()) return rebootAdvice;
-        // Without advice to skip, no host is ready for its work.
+        // The advice to skip is empty if no host is ready for its work. The run then needs the
+        // operator only if it waits for consent.
         if (skipAdvice.isEmpty()) return unaccepted(document);
         // The host is ready for its work. An operator must resume the run if that work has failed
         // or was interrupted. If no command drives the run, the same holds when a reboot is
@@ -95,7 +97,7 @@ public final class MaintenanceText {
                                 .anyMatch(it -> it != Remark.ABORTED || !options.hasCommand());
         // The suggested command has at least one of --reboot and --work.
         var resumed =
-                new RunOptions(options.reboots(), options.hasWork() || !options.reboots(), false);
+                new RunOptions(options.reboots(), /* hasWork= */ options.hasWork() || !options.reboots(), /* hasCommand= */ false);
         return current.filter(_ -> needsOperator)
                 .map(host ->
                         "To do the work on %s: %s%s"

@@ -41,7 +41,7 @@ public record WhyReport(
 
     public static WhyReport of(ClusterView view, NodeName host) {
         return new WhyReport(
-                host.value(), HostStateText.why(view, host), List.of(), List.of(), List.of());
+                host.value(), HostStateText.why(view, host), /* because= */ List.of(), /* advice= */ List.of(), /* hosts= */ List.of());
     }
 
     /// Returns the report with advice on the leftover domains that concern its subject.
@@ -84,7 +84,7 @@ public record WhyReport(
                                 it.answer().describe(),
                                 answers.words().sentences(it.answer().obstacles()),
                                 it.sentences(),
-                                List.of()))
+                                /* hosts= */ List.of()))
                 .toList();
     }
 }

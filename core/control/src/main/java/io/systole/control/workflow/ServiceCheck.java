@@ -124,7 +124,7 @@ public record ServiceCheck(String spec, Duration timeout) {
 
     private static String digest(Snapshot cluster, String vm, NodeName host) {
         return ParameterDigest.of(
-                ParameterDigest.parametersAmong(cluster.observe().parameters(vm, host), false));
+                ParameterDigest.parametersAmong(cluster.observe().parameters(vm, host), /* recurring= */ false));
     }
 
     /// Whether the VM's parameters have changed only by the script, which needs no restart.
@@ -135,6 +135,9 @@ public record ServiceCheck(String spec, Duration timeout) {
     }
 
     /// Adds a start operation, or raises its timeout. The script can recognize a start only if that operation is configured.
+    ///
+    /// @param present the start timeout that applies now
+    /// @param needed  the least start timeout that leaves time for the check
     private static Element withStart(
             Element document, String vm, Duration present, Duration needed) {
         String timeout = Math.max(present.toSeconds(), needed.toSeconds()) + "s";
@@ -185,6 +188,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                                         .toList()));
     }
 
+    /// Returns the VM's scripts as they are set for the first host. [#obstacle] finds hosts on which the script is missing.
     private static List<String> scripts(Snapshot cluster, String vm) {
         return cluster.hosts().stream()
                 .limit(1)

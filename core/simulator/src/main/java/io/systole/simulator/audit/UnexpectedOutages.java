@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 
 /// Selects the outages that an administrator would not expect from the drain, loss or return of a host.
+/// An outage's `to` is the host on which the resource starts again, and is empty if it stays down.
 record UnexpectedOutages(NodeName host, HostScenario event, Explanation plan) {
     List<Outage> among(Collection<Outage> outages) {
         var candidates = outages.stream().filter(this::isUnexpected).toList();

@@ -26,13 +26,13 @@ final class ChangeApplier {
                             root,
                             "resources",
                             it -> it.id().equals(resource),
-                            it -> pair(it, "meta_attributes", name, value));
+                            it -> withPair(it, "meta_attributes", name, value));
             case Change.Parameter(var resource, var name, var value) ->
                     within(
                             root,
                             "resources",
                             it -> it.id().equals(resource),
-                            it -> pair(it, "instance_attributes", name, value));
+                            it -> withPair(it, "instance_attributes", name, value));
             case Change.Timeout(var resource, var task, var id, var timeout) -> {
                 var made = Element.of("op", "id", id, "name", task.toString(), "interval", "0");
                 UnaryOperator<Element> set =
@@ -50,12 +50,12 @@ final class ChangeApplier {
                             it -> it.is("cluster_property_set"),
                             it -> TreeEdit.withoutPair(it, name));
             case Change.ResourceDefault(var name, var value) ->
-                    section(root, "rsc_defaults", it -> pair(it, "meta_attributes", name, value));
+                    section(root, "rsc_defaults", it -> withPair(it, "meta_attributes", name, value));
             case Change.Option(var name, var value) ->
                     section(
                             root,
                             "crm_config",
-                            it -> pair(it, "cluster_property_set", name, value));
+                            it -> withPair(it, "cluster_property_set", name, value));
             case Change.WithoutConstraint(var id) ->
                     section(
                             root,
@@ -79,6 +79,7 @@ final class ChangeApplier {
                             "constraints",
                             it -> it.id().equals(id),
                             it -> it.with("with-rsc-role", Role.PROMOTED.toString()));
+            // The real capacities are unknown, so the simulation assumes that they are enough.
             case Change.AmpleCapacity(var nodes, var names) -> {
                 Element changed = root;
                 for (NodeName node : nodes)
@@ -114,7 +115,7 @@ final class ChangeApplier {
                             root,
                             "nodes",
                             isNode(node),
-                            it -> pair(it, "utilization", name, Long.toString(amount)));
+                            it -> withPair(it, "utilization", name, Long.toString(amount)));
             case Change.FenceDevice() ->
                     section(
                             root,
@@ -165,7 +166,7 @@ final class ChangeApplier {
     /// Sets both the permanent and the transient attribute. A transient value would hide the permanent one, and only configured
     /// nodes have permanent ones.
     private static Element attribute(Element root, NodeName node, String name, String value) {
-        UnaryOperator<Element> set = it -> pair(it, "instance_attributes", name, value);
+        UnaryOperator<Element> set = it -> withPair(it, "instance_attributes", name, value);
         return state(
                 within(root, "nodes", isNode(node), set),
                 node,
@@ -246,19 +247,19 @@ final class ChangeApplier {
     }
 
     /// Sets the pair in a block without a rule: in the first such block that has the name, or else in the first such block.
-    private static Element pair(Element owner, String kind, String name, String value) {
+    private static Element withPair(Element owner, String kind, String name, String value) {
         Predicate<Element> isPlain =
                 block ->
                         block.is(kind)
                                 && block.child("rule").isEmpty()
                                 && block.attribute("id-ref").isEmpty();
-        Predicate<Element> hasIt =
+        Predicate<Element> hasName =
                 isPlain.and(block ->
                         block.children("nvpair")
                                 .anyMatch(it -> it.attribute("name", "").equals(name)));
         return TreeEdit.child(
                 owner,
-                owner.children().stream().anyMatch(hasIt) ? hasIt : isPlain,
+                owner.children().stream().anyMatch(hasName) ? hasName : isPlain,
                 Element.of(kind, "id", owner.name() + "-" + owner.id() + "-" + kind),
                 block -> TreeEdit.pair(block, name, value));
     }
@@ -269,14 +270,17 @@ final class ChangeApplier {
                         && node.isSame(it.attribute("uname", it.id()));
     }
 
+    /// Changes the node's `node_state`, if there is one.
     private static Element state(Element root, NodeName node, UnaryOperator<Element> change) {
         return root.changingChild("status", it -> TreeEdit.existingChild(it, isNode(node), change));
     }
 
+    /// Changes a section of the configuration, such as `constraints`.
     private static Element section(Element root, String name, UnaryOperator<Element> change) {
         return root.changingChild("configuration", it -> it.changingChild(name, change));
     }
 
+    /// Changes each matching element in a section of the configuration.
     private static Element within(
             Element root, String section, Predicate<Element> which, UnaryOperator<Element> change) {
         return section(root, section, it -> TreeEdit.each(it, which, change));

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// accept the given resource, constraint or node. Other packages use this class to propose changes to [Advisor#confirm].
 ///
 /// The four texts of a [Commands] are the templates for `systole`, `pcs`, crmsh and Pacemaker's own tools, in this order.
-/// An empty one means that the tool has no such command.
+/// An empty one means that the tool has no such command. `with` fills in `{0}`, `{1}` and so on.
 public final class RemedyFactory {
     private final ConfiguredIds configured;
 
@@ -38,7 +38,7 @@ public final class RemedyFactory {
     }
 
     private static Stream<Remedy> of(String action, Harm harm, Commands commands, Change change) {
-        return Stream.of(new Remedy(action, harm, "", commands, change));
+        return Stream.of(new Remedy(action, harm, /* condition= */ "", commands, change));
     }
 
     /// Creates a remedy that has no command, and must be carried out by hand.
@@ -52,8 +52,9 @@ public final class RemedyFactory {
         return meta(resource, name, value, Harm.SETTING);
     }
 
+    /// Sets a meta-attribute. Systole has commands of its own for two values, and `pcs` has a separate command for bundles.
     Stream<Remedy> meta(String resource, String name, String value, Harm harm) {
-        String own =
+        String systoleCommand =
                 switch (name + "=" + value) {
                     case "target-role=Started" -> "systole start {0}";
                     case "is-managed=true" -> "systole maintenance off {0}";
@@ -64,7 +65,7 @@ public final class RemedyFactory {
                     Commands usual = Commands.metaAttribute(it.id(), name, value);
                     Commands special =
                             new Commands(
-                                            configured.isOperable(it.id()) ? own : "",
+                                            configured.isOperable(it.id()) ? systoleCommand : "",
                                             it instanceof BundleDefinition
                                                     ? "pcs resource bundle update {0} meta {1}={2}"
                                                     : "",
@@ -229,7 +230,7 @@ public final class RemedyFactory {
     Stream<Remedy> unpin(String resource, RequestedLocation request) {
         if (!configured.requests(resource).equals(List.of(request.id())))
             return delete(request.id(), Harm.NONE);
-        String own =
+        String systoleCommand =
                 configured.resources().movableId(resource).equals(Optional.of(resource))
                         ? "systole unpin {0}"
                         : "";
@@ -240,7 +241,7 @@ public final class RemedyFactory {
                                 resource),
                 Harm.NONE,
                 new Commands(
-                                own,
+                                systoleCommand,
                                 "pcs resource clear {0}",
                                 "crm resource clear {0}",
                                 "crm_resource --resource {0} --clear")

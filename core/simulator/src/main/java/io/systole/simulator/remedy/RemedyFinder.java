@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Proposes remedies for the reasons behind a decision of the scheduler. It may propose useless ones, because each is simulated
-/// before it is advised.
+/// before it is advised. [Harm] rates what a remedy costs the operator, so that milder ones are preferred.
 final class RemedyFinder {
     /// The most values that are tried for a node attribute that a rule tests.
     private static final int MOST_VALUES = 3;
@@ -40,6 +40,7 @@ final class RemedyFinder {
     private final PlacementRemedies placement;
     private final Explanation plan;
     private final Policy policy;
+    /// What the remedies are to achieve.
     private final Goal goal;
     private final Set<NodeName> given;
 
@@ -191,7 +192,7 @@ final class RemedyFinder {
                                     remedies.option("no-quorum-policy", "freeze")),
                             when(
                                     Collections.disjoint(it.nodes(), given),
-                                    remedies.start(it.nodes(), true)));
+                                    remedies.start(it.nodes(), /* isQuorum= */ true)));
             case Reason.Unfencing(var name) ->
                     provided(
                             "if it uses no disk that the fence device has to grant access to first",
@@ -226,6 +227,7 @@ final class RemedyFinder {
                                             .formatted(it.resource(), it.node()),
                                     Harm.NONE,
                                     new Change.Attribute(it.node(), it.name(), "1")));
+            // One point more than the difference lets this node win the promotion.
             case Reason.Outranked it ->
                     provided(
                             "if the data there is as good",
@@ -250,6 +252,7 @@ final class RemedyFinder {
                             .filter(_ -> cause.because().isEmpty())
                             .limit(MOST_VALUES)
                             .flatMap(value -> RemedyFactory.repairBehind(it, value));
+            // These reasons have no remedy of their own.
             case Reason.NoNodeForIt _,
                     Reason.CapacityWritten _,
                     Reason.ActiveOnBothEnds _,
@@ -302,6 +305,7 @@ final class RemedyFinder {
         return applies ? remedies : Stream.empty();
     }
 
+    /// Attaches a condition that only the operator can judge.
     static Stream<Remedy> provided(String condition, Stream<Remedy> remedies) {
         return remedies.map(it -> it.provided(condition));
     }
@@ -315,9 +319,9 @@ final class RemedyFinder {
                     when(
                             !unfit.answers() && configured.clusterNodes().contains(node),
                             goal instanceof Goal.MayRunOn
-                                    ? remedies.start(List.of(node), false)
+                                    ? remedies.start(List.of(node), /* isQuorum= */ false)
                                     : RemedyFactory.confirmOff(node));
-            case OFFLINE, JOINING, SHUTTING_DOWN -> remedies.start(List.of(node), false);
+            case OFFLINE, JOINING, SHUTTING_DOWN -> remedies.start(List.of(node), /* isQuorum= */ false);
             case STANDBY -> remedies.end("standby", node);
             case MAINTENANCE -> remedies.end("maintenance", node);
             case STANDBY_AFTER_FAILURE -> Stream.empty();

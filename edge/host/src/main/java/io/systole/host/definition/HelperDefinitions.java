@@ -41,13 +41,13 @@ public final class HelperDefinitions implements DefinitionHelper {
 
     @Override
     public Copies compare(Map<String, DefinitionVersion> versions) throws IOException {
-        return copies(helper.run(new HelperRequest.Copies(token(), versions)));
+        return parseCopies(helper.run(new HelperRequest.Copies(token(), versions)));
     }
 
     @Override
     public Copies fetch(Map<String, DefinitionVersion> versions, List<NodeName> sources)
             throws IOException {
-        return copies(helper.run(new HelperRequest.Fetch(token(), names(sources), versions)));
+        return parseCopies(helper.run(new HelperRequest.Fetch(token(), names(sources), versions)));
     }
 
     @Override
@@ -64,12 +64,14 @@ public final class HelperDefinitions implements DefinitionHelper {
             throws IOException {
         List<String> lines =
                 helper.run(new HelperRequest.Follow(token(), names(peers), vm, current, devices));
+        // The first line is the new version, and the others are the hosts that lack it.
         return new NewVersion(
                 DefinitionVersion.parse(lines.getFirst()).orElseThrow(),
                 lines.stream().skip(1).map(NodeName::new).toList());
     }
 
-    private static Copies copies(List<String> lines) {
+    /// Parses the helper's answer. A line that begins with `* ` is an error message.
+    private static Copies parseCopies(List<String> lines) {
         return new Copies(
                 lines.stream().flatMap(it -> CopyReport.parse(it).stream()).toList(),
                 lines.stream()
@@ -78,6 +80,7 @@ public final class HelperDefinitions implements DefinitionHelper {
                         .toList());
     }
 
+    /// Returns a hash of the configuration. The helper reads the configuration again only when the hash changes.
     private String token() {
         return token.of(cluster.document());
     }

@@ -80,13 +80,15 @@ final class QemuDriver extends LibvirtDriver {
             values = statistics(query("domjobinfo", "--domain", domain, "--rawstats"));
         } catch (IOException failure) {
             String cause = String.valueOf(failure.getMessage());
-            if (GUEST_GONE.matcher(cause).find()) return new Hypervisor.Unknown(cause, true);
+            if (GUEST_GONE.matcher(cause).find()) return new Hypervisor.Unknown(cause, /* isGuestGone= */ true);
             throw failure;
         }
         long total = values.getOrDefault("memory_total", 0L);
         if (total == 0) return new Hypervisor.Idle();
         long remaining = Math.min(total, values.getOrDefault("memory_remaining", total));
         OptionalLong rate = above(0, values.get("memory_bps"));
+        // The progress has the share that is done, the rate, the seconds left, the round (only
+        // after the first) and the throttle.
         return new Hypervisor.Copying(
                 new MigrationProgress(
                         1 - (double) remaining / total,

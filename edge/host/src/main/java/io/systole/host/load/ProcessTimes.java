@@ -30,6 +30,10 @@ record ProcessTimes(Map<String, Entry> processes) {
     private static final int CHILDREN_SYSTEM_TIME = 14;
     private static final int START_TIME = 19;
 
+    /// One process.
+    ///
+    /// @param ticks its CPU time, with that of its ended children
+    /// @param isOwn whether it is this program
     /// @param domain the domain that the process runs, if it is a QEMU
     record Entry(long ticks, boolean isOwn, Optional<String> domain) {}
 

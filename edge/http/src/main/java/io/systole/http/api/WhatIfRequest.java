@@ -30,7 +30,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/// The body of `POST /v1/plan`: the changes and failures to simulate.
+/// The body of `POST /v1/plan`: the changes and failures to simulate. Most components stand for the command of that name,
+/// and list its hosts or resources. An unknown name is answered with the HTTP status 422.
 ///
 /// @param stay           leaves the resources where they are when a drain ends
 /// @param migrate        maps each resource to its target host. An empty host name stands for the best host
@@ -77,7 +78,7 @@ public record WhatIfRequest(
     PlanReport answer(FeedSnapshot now, Snapshot cluster, Function<String, Request> restore) {
         if (resume) return RunPlan.ofRest(cluster).report(cluster);
         if (!maintain.isEmpty())
-            return RunPlan.of(cluster, NameValidator.hosts(cluster.document(), maintain), false)
+            return RunPlan.of(cluster, NameValidator.hosts(cluster.document(), maintain), /* isForced= */ false)
                     .report(cluster);
         return PlanReport.of(cluster, toWhatIf(now, restore));
     }
@@ -101,7 +102,7 @@ public record WhatIfRequest(
                             it.vms(),
                             Separate.Variant.of(it.always(), it.remove())));
         List<NodeName> drained = NameValidator.hosts(document, drain);
-        if (!drained.isEmpty()) requests.add(new DrainHosts(drained, Optional.empty()));
+        if (!drained.isEmpty()) requests.add(new DrainHosts(drained, /* reason= */ Optional.empty()));
         List<NodeName> returning = NameValidator.hosts(document, undrain);
         if (!returning.isEmpty()) requests.add(new UndrainHosts(returning, stay));
         requests.addAll(moves(now, migrate, MigrateResource::new));
@@ -109,16 +110,16 @@ public record WhatIfRequest(
         requests.addAll(changes(document, start, StartResource::new));
         requests.addAll(changes(document, stop, StopResource::new));
         requests.addAll(changes(document, restart, RestartResource::new));
-        requests.addAll(moves(now, pin, (vm, host) -> new PinResource(vm, host, Optional.empty())));
+        requests.addAll(moves(now, pin, (vm, host) -> new PinResource(vm, host, /* until= */ Optional.empty())));
         requests.addAll(
-                moves(now, avoid, (vm, host) -> new AvoidResource(vm, host, Optional.empty())));
+                moves(now, avoid, (vm, host) -> new AvoidResource(vm, host, /* until= */ Optional.empty())));
         requests.addAll(changes(document, unpin, UnpinResource::new));
         requests.addAll(changes(document, cancel, CancelMigration::new));
-        requests.addAll(changes(document, manage, it -> new ManageResource(it, true)));
-        requests.addAll(changes(document, unmanage, it -> new ManageResource(it, false)));
+        requests.addAll(changes(document, manage, it -> new ManageResource(it, /* isManaged= */ true)));
+        requests.addAll(changes(document, unmanage, it -> new ManageResource(it, /* isManaged= */ false)));
         for (CheckChange it : check)
             requests.add(
-                    ServiceCheckRoutes.request(422, now, it.vm(), it.spec(), Optional.empty()));
+                    ServiceCheckRoutes.request(422, now, it.vm(), it.spec(), /* seconds= */ Optional.empty()));
         return new WhatIf(
                 List.copyOf(requests),
                 NameValidator.hosts(document, lose),

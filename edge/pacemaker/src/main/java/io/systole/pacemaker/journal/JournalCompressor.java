@@ -9,10 +9,13 @@ import java.util.zip.Inflater;
 
 /// Compresses and decompresses the frames of a journal as one deflate stream, because successive patches are much alike.
 final class JournalCompressor implements AutoCloseable {
+    // `true` selects raw deflate data, without zlib's header and checksum.
     private final Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION, true);
     private final Inflater inflater = new Inflater(true);
     private final byte[] buffer = new byte[16 * 1024];
 
+    /// Compresses one frame, and flushes it so that it can be read without the frames that follow.
+    ///
     /// @param isFirst whether to restart the stream
     byte[] compress(String text, boolean isFirst) {
         if (isFirst) deflater.reset();

@@ -100,12 +100,14 @@ final class Bzip2Stream implements AutoCloseable {
         return LIBRARY.isPresent();
     }
 
+    /// Begins to compress, with no log output and libbz2's default work factor (the two zeros).
     static Bzip2Stream compressing(int blockSize) throws IOException {
         return new Bzip2Stream(
                 it -> (int) Functions.BEGIN_PACKING.invokeExact(it, blockSize, 0, 0),
                 Functions.END_PACKING);
     }
 
+    /// Begins to decompress, with no log output and without the slow mode that saves memory (the two zeros).
     static Bzip2Stream decompressing() throws IOException {
         return new Bzip2Stream(
                 it -> (int) Functions.BEGIN_UNPACKING.invokeExact(it, 0, 0),

@@ -16,6 +16,7 @@ import java.util.List;
 /// header layout.
 @SuppressWarnings("ByteBufferBackingArray") // each is allocated here
 public final class MessageWriter {
+    /// The length of the zero byte that ends each text.
     private static final int ZERO_BYTE = 1;
 
     /// From 3.0.1 on a client reads no more than this at once, however large its buffer is.
@@ -43,7 +44,7 @@ public final class MessageWriter {
     /// Encodes a request that needs no receipt.
     public static List<byte[]> request(
             HeaderLayout layout, int number, String text, int bufferSize) {
-        return encode(layout, number, 0, text, bufferSize);
+        return encode(layout, number, /* flags= */ 0, text, bufferSize);
     }
 
     private static List<byte[]> encode(
@@ -59,8 +60,8 @@ public final class MessageWriter {
     public static byte[] receipt(Message message) {
         byte[] text = "<ack/>".getBytes(UTF_8);
         return switch (message.layout()) {
-            case UNTIL_3_0_0 -> encodeOldLayout(message.number(), 0, text, Integer.MAX_VALUE);
-            case FROM_3_0_1 -> part(message.number(), 0, 0, text);
+            case UNTIL_3_0_0 -> encodeOldLayout(message.number(), /* flags= */ 0, text, Integer.MAX_VALUE);
+            case FROM_3_0_1 -> part(message.number(), /* flags= */ 0, /* index= */ 0, text);
         };
     }
 
@@ -78,7 +79,7 @@ public final class MessageWriter {
 
     private static List<byte[]> parts(int number, int flags, byte[] text, int bufferSize) {
         int maxPartLength = bufferSize - HeaderLayout.HEADER - ZERO_BYTE;
-        if (text.length <= maxPartLength) return List.of(part(number, flags, 0, text));
+        if (text.length <= maxPartLength) return List.of(part(number, flags, /* index= */ 0, text));
         var parts = new ArrayList<byte[]>();
         for (int from = 0; from < text.length; from += maxPartLength) {
             int to = Math.min(from + maxPartLength, text.length);
