@@ -25,11 +25,14 @@ public final class Assigner {
             Inventory inventory, Situation situation, Constraints constraints, ScoreTables scores) {
         var context = new AssignmentContext(inventory, situation, constraints, scores);
         var builder = context.builder;
+        // With the default `placement-strategy`, utilization is ignored: nothing is sorted or
+        // reserved.
         List<Resource> topLevel =
                 inventory.options().placement() == PlacementStrategy.DEFAULT
                         ? inventory.topLevel()
                         : ResourceOrder.sorted(inventory.topLevel(), context);
 
+        // The free capacity before and after placement is recorded only for display.
         var loads = builder.loads();
         for (var node : loads.withReportedCapacity())
             builder.note(new UtilizationLine.Original(node, loads.free(node)));
@@ -40,7 +43,7 @@ public final class Assigner {
         if (inventory.hasRemoteNodes()) assignConnections(topLevel, context);
         for (Resource resource : topLevel)
             if (!isConnection(resource))
-                context.assign(resource, Optional.empty(), AssignmentMode.FINAL);
+                context.assign(resource, /* wanted= */ Optional.empty(), AssignmentMode.FINAL);
         for (var node : loads.withReportedCapacity())
             builder.note(new UtilizationLine.Remaining(node, loads.free(node)));
         return builder.freeze(topLevel, context.preferences.isComplete());

@@ -24,6 +24,9 @@ import java.util.function.Predicate;
 /// Keeps a resource on its node if a move would stop a healthy service and only a preference calls for it: an emptier node, or a
 /// [plain location][Location#isStanding] of any score. Applies under `continuity`, unless `on-preference=relocate` is set.
 ///
+/// A preference is any part of a score except colocations with primaries, holds, failures, and locations that come from
+/// requests, time, health or node attributes. The *spared* service is the one that a skipped move would have stopped.
+///
 /// No score is changed, and only nodes that the scores allow are chosen, so every ban keeps its effect.
 final class PreferenceOnlyMoves {
     private final AssignmentContext context;
@@ -95,6 +98,7 @@ final class PreferenceOnlyMoves {
         for (Colocation colocation : context.constraints.withThis(promoted.top()))
             if (colocation.primaryRole() == Role.PROMOTED && colocation.score().isInfinity())
                 together.addAll(withFollowers(colocation.dependent()));
+        // Resources that are already placed on another node move anyway.
         together.removeIf(it -> builder.node(it).filter(node -> node != home).isPresent());
         var spared = together.stream().filter(it -> mustKeepRunning(it, home)).findFirst();
         together.addAll(promoted.primitives());
@@ -107,6 +111,7 @@ final class PreferenceOnlyMoves {
         return true;
     }
 
+    /// Records the skipped move for each resource that stays on `home` because of it.
     private void recordSkipped(Set<Primitive> together, Node home, SkippedMove move) {
         for (Primitive member : together) if (mayRunOn(member, home)) builder.note(member, move);
     }
@@ -142,6 +147,7 @@ final class PreferenceOnlyMoves {
             return rival;
         Utilization free = builder.free(node);
         for (Primitive member : together) free = free.minus(builder.need(member));
+        // The residents that are not placed yet must fit into the room that would be left.
         Optional<Primitive> service = Optional.empty();
         boolean allFit = true;
         for (Primitive resident : situation.runningOn(node)) {
@@ -154,6 +160,7 @@ final class PreferenceOnlyMoves {
         return allFit ? Optional.empty() : service;
     }
 
+    /// Whether the service is protected on this node, and its own scores let it stay there.
     private boolean wouldStay(Primitive service, Node node) {
         return mustKeepRunning(service, node) && builder.isOpen(node, builder.scores(service));
     }

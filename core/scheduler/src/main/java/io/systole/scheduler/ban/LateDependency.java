@@ -30,7 +30,7 @@ record LateDependency(ImpactAnalysis analysis, Needs needs) implements TargetRul
     }
 
     /// Returns the actions that the migration should wait for, but doesn't, because their orders were disabled and no other
-    /// order takes their place.
+    /// order takes their place. In the example, the order is disabled because it would close a cycle with the fencing.
     private Stream<PlannedAction> droppedInputs(PlannedAction migration) {
         var inputs = analysis.plan().inputs(migration);
         return inputs.stream()

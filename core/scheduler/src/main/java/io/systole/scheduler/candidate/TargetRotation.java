@@ -42,8 +42,10 @@ public final class TargetRotation {
         boolean mustLeave =
                 !assignment.of(source).isUsable()
                         || assignment.initialScores(vm).of(source).isNegative();
+        // A VM whose unfinished migration decides its node has no choice of target.
         if (chosen.isEmpty() || !mustLeave || migrations.decidesNode()) return List.of();
-        // until() is the end of the backoff for that target.
+        // The chosen target, and those that have waited no longer than it. until() is the end of a
+        // backoff.
         List<Node> triedLast =
                 migrations.failedTargets().stream()
                         .filter(it -> !it.until().isBefore(chosen.get().until()))

@@ -38,6 +38,8 @@ public final class ColocatedSet {
     /// of a clone are followed that are clones, too. Other dependents may run with any instance, and so need no room on
     /// this node.
     private void collect(Resource resource) {
+        // A group stands for its members if they share a node: it is collocated, or an instance of
+        // a clone.
         if (resource instanceof Group group
                 && (group.isCollocated() || group.parent().isPresent())) {
             add(group);
@@ -54,7 +56,7 @@ public final class ColocatedSet {
                         : partners.withThis(resource);
         for (Colocation colocation : dependents) {
             Resource dependent = colocation.dependent();
-            if (dependent != origin) follow(colocation, dependent, resource, dependent);
+            if (dependent != origin) follow(colocation, dependent, resource, /* next= */ dependent);
         }
     }
 
@@ -64,7 +66,7 @@ public final class ColocatedSet {
     }
 
     private void follow(Colocation colocation, Resource dependent, Resource primary) {
-        follow(colocation, dependent, primary, primary);
+        follow(colocation, dependent, primary, /* next= */ primary);
     }
 
     /// Collects `next`, one of the two resources, if the colocation forces them onto the same node.

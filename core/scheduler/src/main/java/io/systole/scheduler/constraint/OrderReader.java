@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Reads `rsc_order` constraints, both pairs and resource sets, into [Ordering]s, and adds the inverse orderings.
+/// For example, the inverse of "start a, then start b" is "stop b, then stop a". Only a symmetric constraint has one.
 /// Defaults and special cases are as in Pacemaker.
 final class OrderReader {
     private final ConstraintTargets targets;
@@ -67,10 +68,11 @@ final class OrderReader {
         var first = definition.attribute("first");
         var then = definition.attribute("then");
         if (first.isEmpty() || then.isEmpty()) return;
-        boolean many =
+        // A tag or a template stands for all its members, and is read as a set.
+        boolean namesTagOrTemplate =
                 !targets.membersOf(first.get()).isEmpty()
                         || !targets.membersOf(then.get()).isEmpty();
-        if (many) {
+        if (namesTagOrTemplate) {
             new Sets(definition, kind, symmetric)
                     .read(
                             List.of(
@@ -103,8 +105,10 @@ final class OrderReader {
         if (first.isEmpty() || then.isEmpty()) return;
         TaskName firstTask = TaskName.of(definition.attribute("first-action", "start"));
         TaskName thenTask = definition.attribute("then-action").map(TaskName::of).orElse(firstTask);
-        var last = new Event(then.get(), thenTask);
+        var thenEvent = new Event(then.get(), thenTask);
         int minimum = minimumOf(definition, first.get());
+        // With the legacy `restart-type=restart`, even an optional ordering restarts `then` when
+        // `first` starts.
         boolean restarts =
                 kind == Kind.OPTIONAL
                         && pacemaker.obeysRestartType()
@@ -124,10 +128,10 @@ final class OrderReader {
                             pseudoAction,
                             minimum,
                             instances,
-                            List.of(last),
+                            List.of(thenEvent),
                             force));
         } else {
-            found.accept(new Pair(definition.id(), new Event(first.get(), firstTask), last, force));
+            found.accept(new Pair(definition.id(), new Event(first.get(), firstTask), thenEvent, force));
         }
         if (!symmetric) return;
         var inverseOfThen = thenTask.inverse();
@@ -200,6 +204,8 @@ final class OrderReader {
             }
         }
 
+        /// Orders the members of one set among themselves.
+        ///
         /// @return false if the set contains an unknown resource
         private boolean readInside(ResourceSet set) {
             var members = resourcesOf(set);
@@ -249,6 +255,7 @@ final class OrderReader {
             var firstTask = taskOf(first, direction);
             var thenTask = taskOf(then, direction);
             if (firsts.isEmpty() || thens.isEmpty()) return false;
+            // A task without an inverse gets no inverse ordering.
             if (firstTask.isEmpty() || thenTask.isEmpty()) return true;
             Force force = direction == Direction.FORWARD ? kind.forward(symmetric) : kind.inverse();
             if (!requiresAll(first, firstTask.get())) {
@@ -256,14 +263,14 @@ final class OrderReader {
                         new AtLeast(
                                 definition.id(),
                                 "one-or-more:" + first.id(),
-                                1,
+                                /* minimum= */ 1,
                                 eventsOf(firsts.get(), firstTask.get()),
                                 eventsOf(thens.get(), thenTask.get()),
                                 force));
                 return true;
             }
-            for (Resource one : ends(first, firsts.get(), direction == Direction.FORWARD))
-                for (Resource other : ends(then, thens.get(), direction == Direction.INVERSE))
+            for (Resource one : ends(first, firsts.get(), /* last= */ direction == Direction.FORWARD))
+                for (Resource other : ends(then, thens.get(), /* last= */ direction == Direction.INVERSE))
                     pair(one, firstTask.get(), other, thenTask.get(), force);
             return true;
         }

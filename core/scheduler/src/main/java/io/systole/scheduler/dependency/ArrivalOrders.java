@@ -24,6 +24,9 @@ import java.util.List;
 /// disk start on xen2 ─┬─> web arrives            disk start on xen2 ─> web arrives
 /// disk start on xen3 ─┘                    =>    disk start on xen3
 /// ```
+///
+/// An order with `PLAIN` and `YIELDS` only puts two actions in sequence, and is dropped if it would close a cycle. `GATE`
+/// is among the flags of a mandatory ordering: if the supplier can't start, the dependant can't either.
 record ArrivalOrders(
         EventOrders orders, Situation situation, Assignment assignment, ServingInstances serving) {
     /// Adds the orders for one dependant. A dependant that does not run yet waits for the whole supplier, because that
@@ -45,7 +48,9 @@ record ArrivalOrders(
         switch (serving.servedBy(supplier, user)) {
             // The dependant gets no node, so it has no arrival to order.
             case NOTHING -> {}
+            // The dependant uses instances on other nodes, which stay up.
             case OTHER_NODES -> awaitLeavingInstances(supplier, user);
+            // Too few instances stay up, so the dependant waits for the whole supplier.
             case ALL -> orders.add(supplier, dependant, flags);
             case SAME_NODE -> {
                 Node to = assignment.node(user).orElseThrow();
@@ -57,7 +62,7 @@ record ArrivalOrders(
                             dependant,
                             dispensable ? OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS) : flags);
                     // The dependant may keep running without its dependency, but may not start
-                    // without it.
+                    // without it. With ONE_WAY its start can't run unless the instance's can.
                     if (dispensable
                             && flags.has(OrderFlag.GATE)
                             && !(supplier.resource() instanceof Clone)

@@ -30,6 +30,7 @@ final class DriftSearch {
     private final KeptChanges keptChanges;
     private final List<Difference> differences = new ArrayList<>();
     private final List<DeferredComparison> deferredComparisons = new ArrayList<>();
+    /// The running resources for which another agent is configured now.
     private final Set<Resource> agentChanged = new HashSet<>();
     private final IdentityHashMap<ResourceHistory, OperationHistory> parsedHistories;
 
@@ -55,6 +56,7 @@ final class DriftSearch {
     }
 
     void run() {
+        // The parameters of a bundle's connection depend on placement, so they are compared later.
         for (DeferredFailure check : situation.deferredFailures()) {
             deferredComparisons.add(
                     new DeferredComparison.OfFailure(
@@ -64,6 +66,7 @@ final class DriftSearch {
         for (Node node : situation.inventory().nodes()) {
             var condition = situation.of(node);
             var state = states.get(lowerCase(node.name().value()));
+            // Pacemaker compares only on nodes that can run resources, or are in maintenance.
             boolean isComparable = condition.maintenance() || condition.isUsable();
             if (state == null) continue;
             for (ResourceHistory history : state.resources()) {
@@ -129,6 +132,8 @@ final class DriftSearch {
         differences.add(new Difference.CleanUp(resource, node));
     }
 
+    /// Compares the entries of an active resource with its configuration. [KeptChanges] may put a check of the new
+    /// parameters in the place of a restart (`on-change=keep`).
     private void searchEntries(Primitive resource, ResourceHistory record) {
         var history = parsedHistories.get(record);
         // A resource that was stopped after its last start has no parameters in effect there.
@@ -172,7 +177,7 @@ final class DriftSearch {
                 resource, () -> situation.parameters(resource, Optional.of(node)))) {
             deferredComparisons.add(new DeferredComparison.OfOperation(resource, node, entry));
         } else {
-            comparison.judge(resource, node, entry, rescheduled, Optional.empty(), found);
+            comparison.judge(resource, node, entry, rescheduled, /* address= */ Optional.empty(), found);
         }
         return found;
     }

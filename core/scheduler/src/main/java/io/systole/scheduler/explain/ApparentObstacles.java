@@ -16,6 +16,7 @@ record ApparentObstacles(DecidedPlan decided) {
     /// The agents of storage that is usable only on the node where it is active, so that an ordering alone is not enough.
     private static final List<String> LOCAL_STORAGE = List.of("Filesystem", "LVM", "LVM-activate");
 
+    /// Returns a cause for each apparent obstacle. The four kinds are tested in the order given above.
     List<Cause> of(Primitive primitive) {
         var found = new ArrayList<Cause>();
         var ids = primitive.lineage().stream().map(Resource::baseId).toList();
@@ -31,6 +32,7 @@ record ApparentObstacles(DecidedPlan decided) {
         Node node = decided.place(primitive).orElse(null);
         if (node == null || !primitive.isUnique() || decided.isLeftAlone(primitive)) return found;
         String name = primitive.plainName();
+        // A colocation that names no role is satisfied by an unpromoted instance, too.
         for (Colocation it : decided.index.primaries(primitive))
             if (it.score().points() > 0
                     && !it.primaryRole().above(Role.STARTED)
@@ -38,6 +40,7 @@ record ApparentObstacles(DecidedPlan decided) {
                 found.add(
                         new Reason.AnyRole(name, it.primary().plainName(), ResourceLink.of(it))
                                 .asLeaf());
+        // An ordering without a colocation lets the resource run on another node than its storage.
         for (Primitive first : decided.index.dependencies(primitive)) {
             Node other = decided.place(first).orElse(node);
             if (other != node && first.isUnique() && LOCAL_STORAGE.contains(first.agent().type()))

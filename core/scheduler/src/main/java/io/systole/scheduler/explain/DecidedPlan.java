@@ -47,7 +47,9 @@ final class DecidedPlan {
     private final Map<String, ResourceChange> changes = new HashMap<>();
     private final Map<Primitive, Outcome> outcomes = new HashMap<>();
     private final List<ImpactAnalysis> rounds;
+    /// Caches the plans of earlier rounds, for [#without].
     private final Map<ImpactAnalysis, DecidedPlan> earlier = new HashMap<>();
+    /// Caches the results of [#withoutSecrets].
     private final Map<String, String> masked = new HashMap<>();
     private final Outcome.Status status;
     private @Nullable Map<String, ServiceWait> serviceWaits;
@@ -112,6 +114,7 @@ final class DecidedPlan {
         return plan.withheld().contains(primitive) ? Optional.empty() : assignment.node(primitive);
     }
 
+    /// Whether the resource is assigned to this node. Unlike [#place], this includes an instance that may not run there.
     boolean isPlaced(Primitive primitive, Node node) {
         return assignment.node(primitive).filter(node::equals).isPresent();
     }
@@ -177,6 +180,7 @@ final class DecidedPlan {
         Role role = primitive.top().options().promotable() ? Role.UNPROMOTED : Role.STARTED;
         if (done.contains(Task.PROMOTE) || (wasPromoted && !done.contains(Task.DEMOTE) && !arrives))
             role = Role.PROMOTED;
+        // A failure counts as recovered if the resource is demoted.
         boolean keepsRunning =
                 !after.isEmpty()
                         && !activity.blocked()
@@ -186,11 +190,11 @@ final class DecidedPlan {
                 primitive.id(),
                 primitive.plainName(),
                 primitive.isMigratable(),
-                names(activity.active()),
-                names(after),
+                /* before= */ names(activity.active()),
+                /* after= */ names(after),
                 after.isEmpty() ? Role.STOPPED : role,
-                arrives || keepsRunning,
-                analysis.interrupts(primitive) || done.contains(Task.DEMOTE),
+                /* healthy= */ arrives || keepsRunning,
+                /* disturbed= */ analysis.interrupts(primitive) || done.contains(Task.DEMOTE),
                 Optional.ofNullable(changes.get(primitive.id())),
                 waits.affects(primitive) ? Outcome.Status.NEVER_BEGINS : status);
     }

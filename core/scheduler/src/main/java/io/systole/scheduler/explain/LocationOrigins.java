@@ -48,6 +48,8 @@ final class LocationOrigins {
         return parts.stream().flatMap(part -> of(part, node).stream()).toList();
     }
 
+    /// Returns the origin of one part of a node's score; nothing unless the part is from a location. `part.by()` is then
+    /// the id of the constraint.
     List<Cause> of(ScorePart part, Node node) {
         if (part.kind() != ScorePart.Kind.LOCATION) return List.of();
         if (part.isHealth()) return health(node);
@@ -60,9 +62,11 @@ final class LocationOrigins {
                 inventory.resource(resource).flatMap(it -> it.meta(NOTE)).map(ForeignText::plain);
         return RequestedLocation.of(location)
                 .map(it -> List.of(new Reason.Requested(resource, it, note).asLeaf()))
-                .orElseGet(() -> rule(location, node, true));
+                .orElseGet(() -> rule(location, node, /* applies= */ true));
     }
 
+    /// Returns what controls the score of the location with this id: node health, DRBD, a node attribute, or an
+    /// administrator.
     ConstraintEffects.Source source(String id) {
         if (id.equals(ScorePart.HEALTH)) return ConstraintEffects.Source.HEALTH;
         if (id.startsWith(DRBD)) return ConstraintEffects.Source.DRBD;
@@ -102,10 +106,11 @@ final class LocationOrigins {
                                     nodeScore.node() == node || nodeScore.score().isNegative())
                     && index.definition(location.id()).orElse(null)
                             instanceof LocationDefinition written)
-                found.addAll(rule(written, node, false));
+                found.addAll(rule(written, node, /* applies= */ false));
         return found;
     }
 
+    /// Returns the health attributes that lower the node's score, with `green` as the value that a remedy can try.
     private List<Cause> health(Node node) {
         var health = inventory.options().health();
         return node.attributes().entrySet().stream()

@@ -50,6 +50,7 @@ public final class FencingPlanner {
     private void plan() {
         // As in Pacemaker, no node is fenced if no resource is managed.
         boolean anyManaged = anyManaged();
+        // The fencing or shutdown of the DC, if there is one.
         Optional<Action> dcDown = Optional.empty();
         var fencings = new ArrayList<Action>();
         var shutdowns = new ArrayList<Action>();
@@ -66,6 +67,7 @@ public final class FencingPlanner {
                 Action fence = fenceNode(node);
                 if (isDc) dcDown = Optional.of(fence);
                 else {
+                    // Without `concurrent-fencing`, the nodes are fenced one after the other.
                     if (!options.concurrentFencing() && !fencings.isEmpty()) {
                         draft.order(side(fencings.getLast()), side(fence), OrderFlag.PLAIN);
                     }
@@ -76,6 +78,7 @@ public final class FencingPlanner {
                     && condition.shuttingDown()
                     && !assignment.holds().hasHoldOn(node)
                     && !hasVmWithoutStop(node)) {
+                // The conditions above delay the shutdown while a resource is held on the node.
                 Action shutdown = shutDown(node);
                 if (isDc) dcDown = Optional.of(shutdown);
                 else shutdowns.add(shutdown);
@@ -179,6 +182,8 @@ public final class FencingPlanner {
         for (Action stop : List.copyOf(draft.actions())) {
             if (!stop.is(Task.STOP) || !stop.isOn(node) || stop.resource().isEmpty()) continue;
             Resource resource = stop.resource().get();
+            // The shutdown does not wait for what the cluster leaves alone on purpose. It does wait
+            // for a blocked resource.
             if (situation.of(resource).maintenance() || assignment.of(node).maintenance()) continue;
             if (!assignment.isManaged(resource) && !assignment.isBlocked(resource)) continue;
             stop.require();

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 
 /// Extends each hold to the resources that run on the same node and must stay together with the held one.
 record ColocatedHolds(RunningResources running) {
+    /// Extends the holds that this round has found. This is one of the phases of [HoldPlanner].
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         return new PlanRestrictions(
                 new ColocatedHolds(review.running()).addTo(found.pins()), found.bans());
@@ -49,6 +50,8 @@ record ColocatedHolds(RunningResources running) {
 
     /// Returns holds for the resources that must run with a VM that can't move. Clone instances are left out: they are held only
     /// if a plan would stop or move them.
+    ///
+    /// @param state the VM's unfinished migration, which keeps it on a node
     List<Hold> queuedBehind(Primitive vm, MigrationState state) {
         var waiting =
                 new Hold(
@@ -73,7 +76,8 @@ record ColocatedHolds(RunningResources running) {
                 new HoldReason.Accompanies(hold.resource(), rule));
     }
 
-    /// Returns the resources on the same node that must run with the held one, each with the id of the constraint.
+    /// Returns the resources on the same node that must run with the held one. Each comes with the id of what ties them
+    /// together: the constraint, or else the group or bundle.
     private Map<Primitive, String> companions(Hold hold) {
 
         var companions = new LinkedHashMap<Primitive, String>();
@@ -97,11 +101,13 @@ record ColocatedHolds(RunningResources running) {
         return companions;
     }
 
+    /// Whether the partner can be held, and runs on the node of the hold.
     private boolean isHeldBy(Hold hold, Primitive partner) {
         return running.canBeHeld(partner) && running.node(partner) == hold.node();
     }
 
-    /// The address of a bundle's container, and the connection to it, are on the same node as the container.
+    /// Returns the container, address and connection of the bundle replica that the resource belongs to, if any. All three
+    /// run on the same node.
     private static List<Primitive> restOfReplica(Primitive held) {
         if (!(held.topIncludingBundle() instanceof Bundle bundle)) return List.of();
         return bundle.replicas().stream()

@@ -19,13 +19,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Resolves the deadlocks of a plan, such as two VMs that each wait for the other's room, and its [ArrivalConflicts]. Decides
-/// which resource moves to a temporary target, or stays, in the next planning round.
+/// Resolves the deadlocks of a plan, such as two VMs that each wait for the other's room, and its [ArrivalConflicts], in
+/// which a resource would arrive on a node before the *residents* that are in its way have left. Decides which resource
+/// moves to a temporary target, or stays, in the next planning round.
 record DeadlockResolver(
         Situation situation,
         RunningResources running,
         Holds holds,
         TemporaryTargets temporaryTargets) {
+    /// Adds the resolutions to the restrictions of this round. This is one of the phases of [HoldPlanner].
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var targets = new TemporaryTargets(review, new AvailableNodes(review));
         var resolver =
@@ -72,6 +74,7 @@ record DeadlockResolver(
                 .noneMatch(node -> situation.of(node).shuttingDown());
     }
 
+    /// Directs the first member that has a temporary target there. If none has one, holds one member.
     private Optional<? extends FixedPlacement> moveOrHold(List<Primitive> members) {
         var free = members.stream().filter(this::isFree).toList();
         // An earlier round's directed move has not resolved the deadlock, so hold a directed

@@ -18,6 +18,8 @@ import java.util.List;
 /// Decides which resources are held on their nodes, so that a new plan interrupts nothing without consent. Under `continuity`,
 /// `ReplanningLoop` calls it after each plan and plans again with the result.
 public final class HoldPlanner {
+    /// The phases of one round, in order. Each adds holds, directed moves or bans to those that the phases before have
+    /// found.
     private static final List<HoldPhase> PHASES =
             List.of(
                     // The plan's interruptions, and the targets that it must not use.
@@ -59,6 +61,8 @@ public final class HoldPlanner {
         var review = review(analysis);
         var found = PlanRestrictions.NONE;
         for (HoldPhase phase : PHASES) found = phase.extend(review, found);
+        // Leave out the holds that were released for a shutdown, and the moves away from an
+        // instance that has since got a hold.
         return EvacuationBeforeRecovery.withoutNeedless(
                 NodeShutdowns.withoutReleased(found.addedTo(review.holds())), situation);
     }

@@ -31,8 +31,8 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
                 .map(PlanRestrictions::by);
     }
 
-    /// Returns the strength of the hold. If an earlier round's hold was not enough because other resources are rearranged, the
-    /// new hold also exempts the resource from orderings.
+    /// Returns the strength of the hold. The first hold only keeps the resource on its node. If that was not enough because
+    /// other resources are rearranged, the next one also exempts it from orderings. Empty if no stronger hold would help.
     private Optional<Strength> strength(Interruption interruption) {
         Primitive resource = interruption.resource();
         if (review.holds().of(resource).isEmpty()) return Optional.of(Strength.KEEP_NODE);

@@ -49,7 +49,7 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                         .anyMatch(it ->
                                 it.node() == node && it.reason() == HoldReason.Plain.ROOM_TAKEN);
         if (!isRepeated) return List.of();
-        var purpose = new DirectedMove.Spares(resource, true);
+        var purpose = new DirectedMove.Spares(resource, /* isDown= */ true);
         return review.situation().runningOn(node).stream()
                 .filter(it ->
                         !it.utilization().isEmpty()
@@ -58,8 +58,8 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                 .toList();
     }
 
-    /// Whether the service is stopped by a drain, and could displace a resource of lower priority in the next transition, when
-    /// the service is down. A drain is no emergency, so it must not cause that.
+    /// Whether the service is stopped by a drain, and could then take the room of a running resource of lower priority in
+    /// the next transition. A drain is no emergency, so it must not cause that outage, even if the stop itself has consent.
     private boolean wouldDisplaceOnceDown(Primitive service, Node from) {
         var situation = review.situation();
         return situation.of(from).isDrained()
@@ -87,6 +87,7 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                 .min(Comparator.comparingLong(StopForLackOfRoom::total));
     }
 
+    /// Adds up the missing amounts of all attributes.
     private static long total(HoldReason.LacksRoom lack) {
         return lack.missing().values().stream().mapToLong(Integer::longValue).sum();
     }

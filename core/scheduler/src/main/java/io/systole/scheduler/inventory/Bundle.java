@@ -16,6 +16,9 @@ public final class Bundle extends Collective {
 
     /// One container and the resources that belong to it.
     ///
+    /// @param address  the resource that provides the container's IP address
+    /// @param addressText that IP address
+    /// @param connection the connection to the guest node
     /// @param instance the instance of the bundled primitive
     /// @param node     the guest node inside the container
     public record Replica(
@@ -34,7 +37,7 @@ public final class Bundle extends Collective {
             Map<String, String> meta,
             Options options,
             int perHost) {
-        super(index, id, definition, null, meta, options, OptionalInt.empty(), false);
+        super(index, id, definition, /* parent= */ null, meta, options, /* instanceNumber= */ OptionalInt.empty(), /* removed= */ false);
         this.perHost = perHost;
     }
 

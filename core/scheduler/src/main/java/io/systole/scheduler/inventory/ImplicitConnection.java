@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Builds the definition of the implicit `ocf:pacemaker:remote` resource that connects to a guest node.
+/// Builds the definition of the implicit `ocf:pacemaker:remote` resource that connects to a guest node. Its fixed
+/// settings, such as the monitor every 30 s, are those of Pacemaker.
 final class ImplicitConnection {
     private final String name;
     private final List<NameValue> meta = new ArrayList<>();
@@ -23,7 +24,7 @@ final class ImplicitConnection {
     private ImplicitConnection(String name) {
         this.name = name;
         add(meta, "meta_attributes", "internal_rsc", "true");
-        operations.add(operation(Task.MONITOR, "30s", "30s", name + "-monitor-30s"));
+        operations.add(operation(Task.MONITOR, /* interval= */ "30s", /* timeout= */ "30s", name + "-monitor-30s"));
     }
 
     static ImplicitConnection to(String node) {
@@ -46,7 +47,7 @@ final class ImplicitConnection {
     }
 
     ImplicitConnection startTimeout(String timeout) {
-        operations.add(operation(Task.START, "0", timeout, name + "-start-0"));
+        operations.add(operation(Task.START, /* interval= */ "0", timeout, name + "-start-0"));
         return this;
     }
 
@@ -62,9 +63,9 @@ final class ImplicitConnection {
                 parameters.isEmpty()
                         ? List.of()
                         : List.of(block("instance_attributes", parameters)),
-                List.of(),
+                /* utilization= */ List.of(),
                 List.copyOf(operations),
-                Optional.empty());
+                /* template= */ Optional.empty());
     }
 
     private void add(List<NameValue> pairs, String block, String attribute, String value) {
@@ -72,7 +73,7 @@ final class ImplicitConnection {
     }
 
     private NameValueBlock block(String kind, List<NameValue> pairs) {
-        return new NameValueBlock(name + "-" + kind, Score.ZERO, Optional.empty(), pairs);
+        return new NameValueBlock(name + "-" + kind, Score.ZERO, /* rule= */ Optional.empty(), pairs);
     }
 
     static OperationDefinition operation(

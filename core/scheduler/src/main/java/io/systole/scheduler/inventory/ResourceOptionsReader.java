@@ -22,6 +22,8 @@ final class ResourceOptionsReader {
         this.parameters = parameters;
     }
 
+    /// @param unique whether the resource is not part of an anonymous clone
+    /// @param promotable whether the resource belongs to a promotable clone
     /// @param topPromotable whether the outermost clone is promotable
     Options read(
             ResourceDefinition definition,
@@ -32,11 +34,11 @@ final class ResourceOptionsReader {
             boolean topPromotable) {
         var reconnect = reconnectInterval(definition, parent, meta);
         return new Options(
-                score(meta, "priority", 0),
-                !meta.containsKey("critical") || isTrue(meta, "critical"),
-                isTrue(meta, "notify"),
+                /* priority= */ score(meta, "priority", 0),
+                /* critical= */ !meta.containsKey("critical") || isTrue(meta, "critical"),
+                /* notifies= */ isTrue(meta, "notify"),
                 isUnmanaged(meta),
-                cluster.maintenanceMode() || isTrue(meta, "maintenance"),
+                /* maintenance= */ cluster.maintenanceMode() || isTrue(meta, "maintenance"),
                 unique,
                 promotable,
                 multipleActive(meta),
@@ -59,10 +61,12 @@ final class ResourceOptionsReader {
         return "default".equalsIgnoreCase(meta.get(name));
     }
 
+    /// Reads a duration. A missing or invalid one is zero, which is [Interval#ONCE].
     private static Interval interval(Map<String, String> table, String name) {
         return Optional.ofNullable(table.get(name)).flatMap(Interval::parse).orElse(Interval.ONCE);
     }
 
+    /// Reads a score. The parser also accepts the words for node health: `red`, `yellow` and `green`.
     private int score(Map<String, String> meta, String name, int otherwise) {
         return Optional.ofNullable(meta.get(name))
                 .flatMap(cluster.health()::parse)

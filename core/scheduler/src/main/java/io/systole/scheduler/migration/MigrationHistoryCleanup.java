@@ -24,6 +24,9 @@ import java.util.List;
 /// again, and nothing is interrupted. All nodes delete their histories at once, because half of a migration would be misread.
 ///
 /// Histories are deleted only if a probe follows, because otherwise a running VM would count as stopped.
+///
+/// With `on-change=keep`, a history is also deleted if its host remembers former parameters of the resource, with which it
+/// would run the next stop ([RememberedParameters]).
 public final class MigrationHistoryCleanup {
     private MigrationHistoryCleanup() {}
 
@@ -43,6 +46,9 @@ public final class MigrationHistoryCleanup {
             PlanDraft draft, ProbeScope probeScope, Primitive resource) {
         Situation situation = probeScope.situation();
         var activity = situation.of(resource);
+        // The histories are still needed while anything about the resource is open: the check of
+        // changed parameters, the recording of a failed service check, an operation, a migration,
+        // or a backoff.
         boolean isSettled =
                 activity.managed()
                         && activity.change().doubt().isEmpty()
@@ -54,7 +60,8 @@ public final class MigrationHistoryCleanup {
         var histories = situation.histories(resource);
         var remembered = new RememberedParameters(situation, resource, histories);
         var actions = new ArrayList<Action>();
-        // It is unknown which of several anonymous instances has migrated.
+        // The histories of an anonymous clone are kept, because it is unknown which instance has
+        // migrated.
         List<Node> nodes =
                 resource.isUnique()
                         ? nodesToForget(situation, histories, remembered.outdated())
@@ -88,8 +95,9 @@ public final class MigrationHistoryCleanup {
         return isOutdated && canAllDelete ? List.copyOf(nodes) : List.of();
     }
 
-    /// Returns the target of an aborted migration, if its probe was planned before the report of the abort arrived. That probe
-    /// counts the migration as a failure, and would be believed once the source's history is gone.
+    /// Returns the target of an aborted migration, if its probe was planned before the report of the abort arrived. An
+    /// abort is no failed attempt, but the note in that probe's step number counts it as one. The note would be believed
+    /// once the source's history is gone.
     private static List<Node> targetsWithWrongFailureCount(
             OperationHistory source, List<OperationHistory> histories) {
         var targets = new ArrayList<Node>();

@@ -39,6 +39,7 @@ public final class ChangeMonitor {
         return entry.note() instanceof Note.ChangeCheck(int question) ? question : REMINDER;
     }
 
+    /// Whether the entry is the result of a change monitor, which is recorded like a probe.
     public static boolean isResult(HistoryEntry entry) {
         return entry.isProbe() && entry.note() instanceof Note.ChangeCheck;
     }

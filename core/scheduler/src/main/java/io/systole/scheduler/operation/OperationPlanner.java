@@ -56,6 +56,7 @@ public final class OperationPlanner {
         bundle.inner().ifPresent(inner -> CloneOperations.plan(planning, inner));
         if (bundle.isPromotable()) {
             milestones(planning, bundle, Task.PROMOTE, Task.PROMOTED, Task.DEMOTE, Task.DEMOTED);
+            // The end of a role change is confirmed even if the transition has been aborted.
             for (Action action : planning.draft().actionsOf(bundle)) {
                 if (action.is(Task.PROMOTED) || action.is(Task.DEMOTED))
                     action.setPriority(INFINITY);

@@ -9,6 +9,7 @@ import java.util.Optional;
 ///
 /// @param from the node it runs on
 /// @param to   the node on which it starts again, if any
+/// @param justification what forces or allows the interruption, if anything does
 public record Interruption(
         Primitive resource,
         Node from,
@@ -37,6 +38,7 @@ public record Interruption(
             return chain.getLast();
         }
 
+        /// Whether the cause lies in the interrupted resource itself.
         boolean isOwn() {
             return chain.size() == 1;
         }

@@ -28,6 +28,10 @@ import java.util.stream.Stream;
 
 /// Traces the interruption or blocking of a resource through its dependencies, to the resource where the cause lies. The result
 /// is a chain such as web, db, storage. [Consent] and the explanations both follow its links.
+///
+/// A cause is *forced* if it is a failure or a loss, and *requested* if an operator has asked for it. A hold may prevent
+/// any other cause. [DirectCauses] finds the cause that lies in a resource itself; this class finds the way to that
+/// resource.
 final class OutageCauses {
     private final Situation situation;
     private final Assignment assignment;
@@ -80,13 +84,15 @@ final class OutageCauses {
         var found = follow(resource, new ArrayList<>(), new HashSet<>());
         var cause =
                 found.filter(it -> !mayBePrevented(it))
-                        .or(() -> inevitable(resource))
+                        .or(() -> inevitableCause(resource))
                         .or(() -> stoppedWithPrimary(List.of(resource), new HashSet<>()))
                         .or(() -> found)
                         .orElseGet(() ->
                                 new Cause(directCauses.fallback(resource), List.of(resource)));
         if (cause.isOwn() || !cause.kind().isForced()) return cause;
         Primitive next = cause.chain().get(1);
+        // The chain ends in a failure of another resource. Does this resource really depend on the
+        // next link?
         boolean needless =
                 cause.kind() == InterruptionCause.DEPENDENCY_DOWN
                         ? !hasBeenUsed(resource, cause)
@@ -104,7 +110,7 @@ final class OutageCauses {
 
     /// Returns the cause of a dependency whose interruption can't be prevented. If there is one, holding other dependencies is
     /// useless.
-    private Optional<Cause> inevitable(Primitive resource) {
+    private Optional<Cause> inevitableCause(Primitive resource) {
         for (Primitive first : index.dependencies(resource)) {
             if (first.top() instanceof Clone
                     || effects.interruption(first).isEmpty()
@@ -121,13 +127,13 @@ final class OutageCauses {
     private Optional<Cause> stoppedWithPrimary(List<Primitive> chain, Set<Primitive> seen) {
         Primitive last = chain.getLast();
         if (assignment.node(last).isPresent() || !seen.add(last)) return Optional.empty();
-        var asked =
+        var requested =
                 directCauses
                         .of(last)
                         .filter(it ->
                                 it == InterruptionCause.DISABLED
                                         || it == InterruptionCause.TICKET_LOST);
-        if (asked.isPresent()) return Optional.of(new Cause(asked.get(), chain));
+        if (requested.isPresent()) return Optional.of(new Cause(requested.get(), chain));
         var here = situation.of(last).active();
         return index.primaries(last).stream()
                 .filter(it -> it.score().isInfinity() && it.dependentRole() != Role.PROMOTED)
@@ -139,6 +145,9 @@ final class OutageCauses {
     }
 
     /// Whether the resource has been using the next link of the chain, a dependency that can't start, on its current node.
+    ///
+    /// Only a resource that can migrate, such as a VM, is believed to run without a dependency that is down. Of a clone,
+    /// the instance on the resource's node counts; if the resource moves away, only a failed instance there does.
     private boolean hasBeenUsed(Primitive resource, Cause cause) {
         Primitive next = cause.chain().get(1);
         var here = situation.currentNode(resource);
@@ -171,17 +180,18 @@ final class OutageCauses {
         return false;
     }
 
-    /// Whether the resource needs only some members of a set, and enough others stay up.
+    /// Whether the resource needs only some members of a set, and enough others stay up. That must hold for every mandatory
+    /// ordering between the two.
     private boolean isOneOfEnough(Primitive resource, Primitive member) {
-        List<String> ids = index.between(member, resource);
+        List<String> orderingIds = index.between(member, resource);
         return !(member.top() instanceof Clone)
                 && index.all().orderings().stream()
                                 .filter(it ->
                                         it instanceof Ordering.AtLeast some
-                                                && ids.contains(some.constraintId())
+                                                && orderingIds.contains(some.constraintId())
                                                 && hasEnough(some))
                                 .count()
-                        == ids.size();
+                        == orderingIds.size();
     }
 
     /// Whether the set has its minimum of members that are healthy and not interrupted.
@@ -236,6 +246,8 @@ final class OutageCauses {
             var found = follow(culprit, chain, seen);
             if (found.isPresent()) return found;
         }
+        // No dependency has a direct cause. Below the first link, a resource that is down or boots
+        // is the cause itself.
         if (couldLeave) return directCauses.of(resource).map(kind -> new Cause(kind, chain));
         if (chain.size() > 1 && isDown(resource))
             return Optional.of(new Cause(directCauses.fallback(resource), chain));
@@ -261,6 +273,7 @@ final class OutageCauses {
                                         && !Collections.disjoint(situation.of(it).active(), here));
     }
 
+    /// Whether the plan interrupts the resource, or the resource is stopped and can't start.
     private boolean isDown(Primitive resource) {
         return effects.interruption(resource).isPresent()
                 || (!situation.of(resource).isActive() && cantStart(resource));
@@ -309,6 +322,7 @@ final class OutageCauses {
         return plan.of(resource).stream().filter(it -> tasks.stream().anyMatch(it::is));
     }
 
+    /// Returns the collective's primitives, the interrupted ones first.
     private Stream<Primitive> partsInterruptedFirst(Resource collective) {
         return collective.primitives().stream()
                 .sorted(Comparator.comparing(it -> effects.interruption(it).isEmpty()));

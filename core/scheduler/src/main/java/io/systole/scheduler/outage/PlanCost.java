@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// A plan never replaces another that has fewer [PlanFaults] of any kind. The exception is that a drain may be delayed to start a
 /// VM that is down.
 ///
+/// A *service* is any resource that is no VM and can't migrate. A *fault* is a broken rule, such as an overfilled node.
+///
 /// Otherwise the losses of both plans are compared, the greatest first, and the first difference decides. A loss is greater if
 /// its resource has a higher `priority`, or the same priority and a greater [Harm]. So a running VM gives way only to a higher
 /// priority.
@@ -73,7 +75,7 @@ public final class PlanCost {
                         new Loss(
                                 it,
                                 countsAsVm(it) ? Harm.VM_STAYS_DOWN : Harm.SERVICE_STAYS_DOWN,
-                                analysis.assignment().node(it).isEmpty()));
+                                /* isAvoidable= */ analysis.assignment().node(it).isEmpty()));
         this.losses = found.stream().sorted(Loss.BY_WEIGHT.reversed()).toArray(Loss[]::new);
         this.faultCounter = faults;
     }
@@ -105,6 +107,8 @@ public final class PlanCost {
                 it.resource().isMigratable()
                         && !followsRecovery
                         && it.to().filter(node -> node != it.from()).isPresent();
+        // Another placement may help if the resource could migrate instead, gives way to another
+        // resource, or is stopped neither by a failure (forced) nor on request.
         boolean isAvoidable =
                 couldMigrate
                         || cause == InterruptionCause.DISPLACED
@@ -162,8 +166,8 @@ public final class PlanCost {
         // A drain may be delayed if fewer VMs stay down in return.
         boolean startsMore = Arrays.compare(vmsDown(), other.vmsDown(), Loss.BY_WEIGHT) < 0;
         return byLosses <= 0
-                && !faults().exceed(other.faults(), startsMore)
-                && (byLosses < 0 || other.faults().exceed(faults(), false));
+                && !faults().exceed(other.faults(), /* mayDelayDrain= */ startsMore)
+                && (byLosses < 0 || other.faults().exceed(faults(), /* mayDelayDrain= */ false));
     }
 
     /// Whether this plan has no greater losses and no more faults than the other, except that a drain may take longer.
@@ -172,7 +176,7 @@ public final class PlanCost {
     public boolean isNoHigherThan(PlanCost other, boolean mayDelayShutdown) {
         return Arrays.compare(losses, other.losses, Loss.BY_WEIGHT) <= 0
                 && !(mayDelayShutdown ? faults().withoutStranded() : faults())
-                        .exceed(other.faults(), true);
+                        .exceed(other.faults(), /* mayDelayDrain= */ true);
     }
 
     /// Whether plan verification finds more violations in this plan than in the other.

@@ -34,6 +34,9 @@ public final class Assignment {
     /// @param conditions by node index
     /// @param order      ranks nodes under the final load
     /// @param initialScores the scores before placement
+    /// @param scoreLines the scores as they are printed
+    /// @param utilizationLines the use of capacity as it is printed
+    /// @param skippedMoves the moves that only a preference calls for, and that would stop a service
     /// @param allColocationsCounted whether all colocations were taken into account
     public Assignment(
             List<ResourcePlacement> placements,
@@ -72,7 +75,8 @@ public final class Assignment {
         return with(placements, changed);
     }
 
-    /// Returns a copy with the changes that the planning of probes has made.
+    /// Returns a copy with the changes that the planning of probes has made: some clones have their instances sorted by
+    /// number, and some lose the nodes on which they must not be probed.
     public Assignment withDiscoveryLimits(DiscoveryLimits limits) {
         if (limits.numbered().isEmpty() && limits.excludedNodes().isEmpty()) return this;
         var changed = new ArrayList<>(placements);
@@ -98,7 +102,7 @@ public final class Assignment {
                 allColocationsCounted);
     }
 
-    /// Returns the skipped moves, by each resource that would have taken part.
+    /// Returns the moves that were skipped to keep a service running, by each resource that would have taken part.
     public Map<Primitive, SkippedMove> skippedMoves() {
         return skippedMoves;
     }
@@ -187,7 +191,7 @@ public final class Assignment {
 
     /// Returns the [allowed nodes][#allowedNodes(Resource)], the most preferred first.
     public List<Node> preferredNodes(Resource resource) {
-        return order.sorted(placementOf(resource).scores(), Optional.empty());
+        return order.sorted(placementOf(resource).scores(), /* preferred= */ Optional.empty());
     }
 
     /// Whether the resource has a score for the node. The score may still be negative.

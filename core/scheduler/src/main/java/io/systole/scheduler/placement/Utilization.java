@@ -104,6 +104,7 @@ public final class Utilization {
         return all;
     }
 
+    /// Whether this capacity covers the need in each attribute that the need has.
     public boolean suffices(Utilization need) {
         boolean same = Arrays.equals(names, need.names);
         for (int i = 0; i < need.names.length; i++)

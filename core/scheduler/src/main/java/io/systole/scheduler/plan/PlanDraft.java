@@ -41,6 +41,7 @@ public final class PlanDraft {
     private final Details details;
     private final Readiness readiness;
     private final List<Action> actions = new ArrayList<>();
+    /// The actions of each resource, by the index of the resource.
     private final List<ActionIndex> indexes = new ArrayList<>();
     private final Map<String, Action> clusterActions = new LinkedHashMap<>();
     private final List<ActionOrder> orders = new ArrayList<>();
@@ -48,6 +49,8 @@ public final class PlanDraft {
     private final Set<Resource> reloading = new LinkedHashSet<>();
     private final Set<Primitive> withheld = new LinkedHashSet<>();
 
+    /// @param resources the number of resources in the inventory
+    /// @param readiness decides whether an action can run
     public PlanDraft(int resources, Details details, Readiness readiness) {
         this.details = details;
         this.readiness = readiness;
@@ -194,7 +197,7 @@ public final class PlanDraft {
             if (necessity == Necessity.REQUIRED) known.get().require();
             return known.get();
         }
-        var action = make(collective, task, Interval.ONCE, null, necessity);
+        var action = make(collective, task, Interval.ONCE, /* node= */ null, necessity);
         action.setPseudo(true);
         action.setRunnable(true);
         return action;
@@ -217,7 +220,7 @@ public final class PlanDraft {
             if (necessity == Necessity.REQUIRED) known.get().require();
             return known.get();
         }
-        var action = new Action(revision, actions.size() + 1, key, task, 0, collective, null);
+        var action = new Action(revision, actions.size() + 1, key, task, /* intervalMillis= */ 0, collective, /* node= */ null);
         details.metaOf(collective, task, Interval.ONCE, key).forEach(action::setMeta);
         if (necessity == Necessity.REQUIRED) action.require();
         action.setPseudo(true);
@@ -234,7 +237,7 @@ public final class PlanDraft {
             updateNecessity(known.get(), resource, necessity);
             return known.get();
         }
-        var action = new Action(revision, actions.size() + 1, key, task, 0, resource, node);
+        var action = new Action(revision, actions.size() + 1, key, task, /* intervalMillis= */ 0, resource, node);
         details.metaOf(resource, task, Interval.ONCE, key).forEach(action::setMeta);
         register(action);
         actionIndex(resource).addNamed(action);
@@ -254,7 +257,7 @@ public final class PlanDraft {
         var known = clusterActions.get(key);
         if (known != null) return known;
         var action =
-                new Action(revision, actions.size() + 1, key, task, 0, null, node.orElse(null));
+                new Action(revision, actions.size() + 1, key, task, /* intervalMillis= */ 0, /* resource= */ null, node.orElse(null));
         register(action);
         clusterActions.put(key, action);
         return action;
@@ -356,7 +359,8 @@ public final class PlanDraft {
         orders.add(new ActionOrder(first, then, flags));
     }
 
-    /// Orders two actions immediately. Does nothing if they already have an order that shares a flag with this one.
+    /// Orders two existing actions immediately, by a [Relation]. Does nothing if they already have an order that shares a
+    /// flag with this one.
     ///
     /// @return whether a relation was added
     public boolean relate(Action first, Action then, OrderFlags flags) {

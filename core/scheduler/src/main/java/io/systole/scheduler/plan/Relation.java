@@ -37,7 +37,7 @@ public final class Relation {
         flags = flags.without(old).with(by);
     }
 
-    /// Whether the relation was accepted as an input of the graph.
+    /// Whether the transition graph contains this edge. The stage `ordering` decides that, by [#take] and [#waive].
     public boolean isTaken() {
         return taken;
     }
@@ -51,6 +51,7 @@ public final class Relation {
         taken = false;
     }
 
+    /// Merges another relation between the same two actions into this one.
     void absorb(Relation duplicate) {
         flags = flags.with(duplicate.flags);
         taken |= duplicate.taken;

@@ -45,7 +45,7 @@ public final class FencingRequests {
         this.unfences = options.unfencing() && options.fencingEnabled();
     }
 
-    /// Returns the fencing action of a node, which is optional until something requires it.
+    /// Returns the fencing action of a node, and creates it if necessary. It is optional until something requires it.
     public Action fencing(Node node) {
         return fencing(node, configuredAction);
     }
@@ -97,6 +97,7 @@ public final class FencingRequests {
         if (!resource.isFenceDevice() && !resource.options().requires().needsUnfencing()) return;
         Node node = action.node().get();
         Action unfence = fencing(node, ON);
+        // PULLS_THEN: a required unfencing makes the start required, too. A probe is only ordered.
         draft.relate(unfence, action, action.isProbe() ? OrderFlag.PLAIN : OrderFlag.PULLS_THEN);
         if (!asksForUnfencing(need) || wasUnfenced(node) || !canUnfence(node)) return;
         unfence.require();
@@ -135,7 +136,8 @@ public final class FencingRequests {
         if (!concerned) return;
         Action unfence = fencing(stop.node().orElseThrow(), ON);
         // A node must be empty before it is unfenced again. Its resources may leave by live
-        // migration as well as by a stop.
+        // migration as well as by a stop (LEAVES_FIRST). In Pacemaker they can't migrate
+        // (PULLS_FIRST).
         if (situation.inventory().policy().has(Behavior.UNFENCE_WITHOUT_RESTART))
             draft.relate(stop, unfence, OrderFlag.PLAIN, OrderFlag.LEAVES_FIRST);
         else draft.relate(stop, unfence, OrderFlag.PULLS_FIRST);

@@ -26,29 +26,32 @@ public final class MigrationPriority {
     private final List<Action> chosen;
     private final Map<Action, List<Action>> predecessors = new HashMap<>();
 
-    /// The number of each action's followers that [#measure] has not handled yet.
-    private final Map<Action, Integer> waiting = new HashMap<>();
+    /// The number of each action's followers that [#measureChains] has not handled yet.
+    private final Map<Action, Integer> unmeasuredFollowers = new HashMap<>();
 
     /// The length of the longest chain of actions that follows each action.
-    private final Map<Action, Integer> lengths = new HashMap<>();
+    private final Map<Action, Integer> chainLengths = new HashMap<>();
 
     private MigrationPriority(List<Action> chosen) {
         this.chosen = chosen;
     }
 
     /// Sorts the migrations by urgency. All other actions keep their sequence.
+    ///
+    /// @param chosen the actions that are part of the transition
     public static List<Action> sort(List<Action> chosen, Constraints constraints) {
         long migrations = chosen.stream().filter(MigrationPriority::isMigrateTo).count();
         if (migrations == 0) return chosen;
         if (migrations == 1) return startsFirst(chosen);
         var priority = new MigrationPriority(chosen);
-        priority.link(constraints);
-        priority.measure();
+        priority.buildChains(constraints);
+        priority.measureChains();
         return startsFirst(priority.sorted());
     }
 
     /// Moves the migrations to the end if a stopped resource is to be started, so that a controller that is short of job slots
-    /// starts that resource first.
+    /// starts that resource first. A resource that is restarted does not count, nor does a fence device or a clone
+    /// instance.
     private static List<Action> startsFirst(List<Action> actions) {
         Set<Primitive> stopping =
                 actions.stream()
@@ -74,17 +77,17 @@ public final class MigrationPriority {
         return action.is(Task.MIGRATE_TO);
     }
 
-    /// Builds the graph of chains from the accepted relations, and from the mandatory orderings between migrating
-    /// resources.
-    private void link(Constraints constraints) {
+    /// Builds the graph of chains. Its edges are the relations that the transition contains, and the mandatory orderings
+    /// between migrating resources. The transition may lack the latter, because such resources migrate in parallel.
+    private void buildChains(Constraints constraints) {
         var departures = new HashMap<Resource, Action>();
         for (Action action : chosen) {
-            waiting.put(action, 0);
+            unmeasuredFollowers.put(action, 0);
             if (isMigrateTo(action)) action.resource().ifPresent(it -> departures.put(it, action));
         }
         for (Action action : chosen) {
             for (Relation relation : action.before())
-                if (relation.isTaken() && waiting.containsKey(relation.other()))
+                if (relation.isTaken() && unmeasuredFollowers.containsKey(relation.other()))
                     link(relation.other(), action);
         }
         for (Ordering ordering : constraints.orderings()) {
@@ -97,6 +100,7 @@ public final class MigrationPriority {
         }
     }
 
+    /// Returns the `migrate_to` actions of the resource and its parts.
     private static List<Action> departures(Resource resource, Map<Resource, Action> departures) {
         var found = new ArrayList<Action>();
         resource.forEachPrimitive(part -> {
@@ -108,20 +112,20 @@ public final class MigrationPriority {
 
     private void link(Action first, Action then) {
         predecessors.computeIfAbsent(then, _ -> new ArrayList<>()).add(first);
-        waiting.merge(first, 1, Integer::sum);
+        unmeasuredFollowers.merge(first, 1, Integer::sum);
     }
 
     /// Computes the longest path from each action to the end, by removing actions without followers again and again.
     /// Actions in a cycle get no length.
-    private void measure() {
+    private void measureChains() {
         var ends = new ArrayDeque<Action>();
-        for (Action action : chosen) if (waiting.getOrDefault(action, 0) == 0) ends.add(action);
+        for (Action action : chosen) if (unmeasuredFollowers.getOrDefault(action, 0) == 0) ends.add(action);
         while (!ends.isEmpty()) {
             Action end = ends.remove();
-            int length = lengths.getOrDefault(end, 0) + weight(end);
+            int length = chainLengths.getOrDefault(end, 0) + weight(end);
             for (Action first : predecessors.getOrDefault(end, List.of())) {
-                lengths.merge(first, length, Math::max);
-                if (waiting.merge(first, -1, Integer::sum) == 0) ends.add(first);
+                chainLengths.merge(first, length, Math::max);
+                if (unmeasuredFollowers.merge(first, -1, Integer::sum) == 0) ends.add(first);
             }
         }
     }
@@ -135,11 +139,12 @@ public final class MigrationPriority {
         };
     }
 
+    /// Returns the chosen actions, with the migrations sorted among the positions that migrations had before.
     private List<Action> sorted() {
         var departures = new ArrayList<Action>();
         for (Action action : chosen) if (isMigrateTo(action)) departures.add(action);
         departures.sort(
-                Comparator.comparing((Action action) -> lengths.getOrDefault(action, 0))
+                Comparator.comparing((Action action) -> chainLengths.getOrDefault(action, 0))
                         .thenComparing(
                                 action -> action.primitive().map(Primitive::memory).orElse(0))
                         .reversed());

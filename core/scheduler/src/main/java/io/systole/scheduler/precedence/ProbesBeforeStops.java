@@ -20,7 +20,10 @@ import java.util.List;
 public final class ProbesBeforeStops {
     private ProbesBeforeStops() {}
 
+    /// Adds the orders. Each has [OrderFlag#YIELDS], so it is dropped if it would close a cycle.
     public static void add(PlanDraft draft, Situation situation, Needs needs) {
+        // Only stops and demotions that interrupt something count, so not those of a live
+        // migration.
         var stopsByNode = new LinkedHashMap<Node, List<Action>>();
         for (Action action : draft.actions())
             if ((action.is(Task.STOP) || action.is(Task.DEMOTE))
@@ -35,7 +38,8 @@ public final class ProbesBeforeStops {
         for (Action probe : draft.actions()) {
             if (!probe.isProbe() || !(probe.resource().orElse(null) instanceof Primitive probed))
                 continue;
-            // A migration-check follows the arrival, which may itself wait for such a stop.
+            // The probe of `migration-check` is left out: it follows an arrival, which may itself
+            // wait for such a stop.
             if (probe.meta().containsKey(MigrationMeta.CHECK)) continue;
             // The probed resource may run on this node, and need what is stopped there.
             for (Action stop : probe.node().map(stopsByNode::get).orElse(List.of()))

@@ -27,7 +27,7 @@ public record RunningResources(Situation situation, Constraints constraints) {
                 && !resource.isRemoved();
     }
 
-    /// Whether the resource has not failed, runs on one node or migrates to another, and is managed.
+    /// Whether the resource has not failed, runs on one clean node or migrates to another, and is managed.
     public boolean isHealthy(Primitive resource) {
         ResourceActivity activity = situation.of(resource);
         boolean isSomewhere = activity.active().size() == 1 || activity.halfDone().isPresent();
@@ -39,7 +39,8 @@ public record RunningResources(Situation situation, Constraints constraints) {
         return situation.of(node(resource)).isClean();
     }
 
-    /// An instance of a cloned group is recovered as a whole. Holding its later members would tear it apart.
+    /// Whether the resource comes after a failed member of a cloned group. Such an instance is recovered as a whole, and
+    /// holding its later members would tear it apart.
     private boolean followsFailedMember(Primitive resource) {
         return resource.top() instanceof Clone
                 && resource.parent().orElse(null) instanceof Group group
@@ -57,7 +58,7 @@ public record RunningResources(Situation situation, Constraints constraints) {
                 || (!situation.quorate() && situation.inventory().options().stopsWithoutQuorum());
     }
 
-    /// A resource in the container of a bundle stays when the container does.
+    /// Whether the resource runs in the container of a bundle. It needs no hold, because it stays when the container does.
     private static boolean isInContainer(Primitive resource) {
         return resource.isBundled() && resource.launcher().isPresent() && !resource.isConnection();
     }

@@ -17,5 +17,5 @@ public record ServiceHealth(
     public static final String CHECK = "service-check";
 
     public static final ServiceHealth HEALTHY =
-            new ServiceHealth(Optional.empty(), false, Optional.empty());
+            new ServiceHealth(Optional.empty(), /* isNoteStale= */ false, Optional.empty());
 }

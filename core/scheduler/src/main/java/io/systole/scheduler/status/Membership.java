@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 /// @param join     how far it has joined, as written
 /// @param expected its expected state, as written
 /// @param terminate whether the node attribute `terminate` requests its fencing
+/// @param now      the time of the decision (epoch seconds)
 record Membership(
         long member,
         long online,
@@ -80,13 +81,13 @@ record Membership(
     }
 
     private Assessment assessWithoutFencing() {
-        if (member <= 0) return clean(false);
+        if (member <= 0) return clean(/* isOnline= */ false);
         if (online > 0) return clean(join.equalsIgnoreCase("member"));
-        if (!isExpectedUp()) return clean(false);
+        if (!isExpectedUp()) return clean(/* isOnline= */ false);
         return new Assessment(
-                false,
-                false,
-                demand(FencingReason.OfNode.UNEXPECTEDLY_DOWN, false),
+                /* online= */ false,
+                /* pending= */ false,
+                demand(FencingReason.OfNode.UNEXPECTEDLY_DOWN, /* considerPriorityDelay= */ false),
                 OptionalLong.empty());
     }
 
@@ -95,29 +96,29 @@ record Membership(
         if (shuttingDown) return clean(online > 0);
         if (member < 0) {
             return new Assessment(
-                    false,
-                    false,
-                    demand(FencingReason.OfNode.NEVER_SEEN, false),
+                    /* online= */ false,
+                    /* pending= */ false,
+                    demand(FencingReason.OfNode.NEVER_SEEN, /* considerPriorityDelay= */ false),
                     OptionalLong.empty());
         }
         if (join.equals("banned")) return fence(FencingReason.OfNode.REJECTED);
         if (terminate) {
             boolean gone = member <= 0 && online <= 0 && join.equals("down");
-            return gone ? clean(false) : fence(FencingReason.OfNode.REQUESTED);
+            return gone ? clean(/* isOnline= */ false) : fence(FencingReason.OfNode.REQUESTED);
         }
         if (expected.isEmpty() || expected.equals("down")) return assessUnexpected(options);
         // The node was expected, and has left the membership. This may be a network split, so
         // `priority-fencing-delay` applies.
         if (member <= 0) {
             return new Assessment(
-                    false,
-                    false,
-                    demand(FencingReason.OfNode.LEFT_MEMBERSHIP, true),
+                    /* online= */ false,
+                    /* pending= */ false,
+                    demand(FencingReason.OfNode.LEFT_MEMBERSHIP, /* considerPriorityDelay= */ true),
                     OptionalLong.empty());
         }
         if (online <= 0) return fence(FencingReason.OfNode.CONTROLLER_GONE);
         return switch (join) {
-            case "member" -> clean(true);
+            case "member" -> clean(/* isOnline= */ true);
             case "pending", "down" -> pending(OptionalLong.empty());
             default -> fence(FencingReason.OfNode.UNKNOWN_STATE);
         };
@@ -131,19 +132,20 @@ record Membership(
             if (now >= member + timeout) return fence(FencingReason.OfNode.JOIN_TIMED_OUT);
             recheckAt = OptionalLong.of(member + timeout);
         }
-        return member > 0 || online > 0 ? pending(recheckAt) : clean(false);
+        return member > 0 || online > 0 ? pending(recheckAt) : clean(/* isOnline= */ false);
     }
 
+    /// Returns the assessment of a node that needs no fencing, and is not joining.
     private Assessment clean(boolean isOnline) {
-        return new Assessment(isOnline, false, Optional.empty(), OptionalLong.empty());
+        return new Assessment(isOnline, /* pending= */ false, Optional.empty(), OptionalLong.empty());
     }
 
     private Assessment pending(OptionalLong recheckAt) {
-        return new Assessment(member > 0, true, Optional.empty(), recheckAt);
+        return new Assessment(member > 0, /* pending= */ true, Optional.empty(), recheckAt);
     }
 
     private Assessment fence(FencingReason reason) {
-        return new Assessment(member > 0, false, demand(reason, false), OptionalLong.empty());
+        return new Assessment(member > 0, /* pending= */ false, demand(reason, /* considerPriorityDelay= */ false), OptionalLong.empty());
     }
 
     private static Optional<NodeCondition.FencingDemand> demand(

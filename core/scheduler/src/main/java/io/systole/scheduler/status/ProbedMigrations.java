@@ -41,6 +41,7 @@ final class ProbedMigrations {
     private final SituationBuilder builder;
     private final OperationHistories status;
     private final UncertainMigrations uncertainMigrations;
+    /// Caches the results of [#appliesTo].
     private final Map<Primitive, Boolean> applies = new HashMap<>();
     private final MigrationEndpointFinder endpoints;
     private final Map<Primitive, List<Node>> failedProbes = new HashMap<>();
@@ -55,7 +56,8 @@ final class ProbedMigrations {
         this.endpoints = new MigrationEndpointFinder(policy, status);
     }
 
-    /// A host that is emptied before it is fenced is alive. It can be probed, and its outgoing migrations continue.
+    /// Returns whether a node can still answer. One that is being evacuated is unclean, but alive: it can be probed, and
+    /// its outgoing migrations continue.
     NodeReachability reachability(Node node) {
         var condition = builder.of(node);
         if (condition.isBeingEvacuated()) return NodeReachability.REACHABLE;
@@ -72,7 +74,7 @@ final class ProbedMigrations {
                 || !appliesTo(resource)) return;
         for (Node end : uncertainMigrations.vanishedEnds(MigratedResource.single(resource.id())))
             if (end.isClusterNode() && !builder.of(end).maintenance && !builder.of(end).pending)
-                fencing.request(end, new FencingReason.Active(resource, false));
+                fencing.request(end, new FencingReason.Active(resource, /* mayReconnect= */ false));
     }
 
     private Optional<MigrationConclusion> outcome(Primitive resource, Node node) {
@@ -102,6 +104,7 @@ final class ProbedMigrations {
         return isEnabled && applies.computeIfAbsent(resource, this::isLeftToPolicy);
     }
 
+    /// Whether no `on-fail` overrides the policy. A departure that found the resource already gone is no failure here.
     private boolean isLeftToPolicy(Primitive resource) {
         if (resource.isFenceDevice()) return false;
         boolean hasNeverFailed =
@@ -127,15 +130,15 @@ final class ProbedMigrations {
     /// entry remains even when the resource has been found stopped since.
     List<HistoryEntry> withoutObsolete(List<HistoryEntry> entries) {
         if (!isEnabled || !hasPending(entries)) return entries;
-        long stopped = 0;
+        long stoppedAt = 0;
         for (HistoryEntry entry : entries)
-            if (saysStopped(entry)) stopped = Math.max(stopped, entry.lastChange());
+            if (saysStopped(entry)) stoppedAt = Math.max(stoppedAt, entry.lastChange());
         var relevant = new ArrayList<HistoryEntry>(entries.size());
         for (HistoryEntry entry : entries) {
             boolean isForgotten =
                     entry.interval().isRecurring()
                             && entry.isPending()
-                            && entry.lastChange() < stopped;
+                            && entry.lastChange() < stoppedAt;
             if (!isForgotten) relevant.add(entry);
         }
         return relevant;
@@ -152,7 +155,8 @@ final class ProbedMigrations {
                 : entry.task().equals(Task.MONITOR) && entry.exitCode() == ExitCode.NOT_RUNNING;
     }
 
-    /// Whether the entry is evaluated here, and not by the replay of the history.
+    /// Whether the entry is evaluated here, and not by the replay of the history. That holds for a migration's entry that
+    /// no longer shows where the resource runs, and for one on a node about which the probes have led to a conclusion.
     boolean evaluates(Primitive resource, Node node, HistoryEntry entry) {
         if (!entry.task().isMigration() || !appliesTo(resource)) return false;
         var subject = subject(resource, node);
@@ -171,35 +175,37 @@ final class ProbedMigrations {
 
     /// Corrects the state that was derived from the node's history.
     ///
-    /// @return the consequence of the failures that still count
-    OnFail apply(Primitive resource, NodeConditionBuilder node, OnFail found) {
-        if (resource.isUnique() && status.isUneventful(resource.id())) return found;
+    /// @param onFail the `on-fail` reaction that the failures in this history call for
+    /// @return the reaction to the failures that still count
+    OnFail apply(Primitive resource, NodeConditionBuilder node, OnFail onFail) {
+        if (resource.isUnique() && status.isUneventful(resource.id())) return onFail;
         var place = outcome(resource, node.node).flatMap(it -> it.at(node.node));
         var activity = builder.of(resource);
+        // If no uncertain migration concerns this node, only a failed probe may need a correction.
         if (place.isEmpty()) {
             // With on-fail=ignore a failed stop counts as done. A further stop would fail again,
             // and so on forever.
             boolean isIgnored =
                     activity.failureIgnored
-                            && found == OnFail.IGNORE
+                            && onFail == OnFail.IGNORE
                             && activity.role == Role.STOPPED;
-            if (isIgnored || found == OnFail.BLOCK || !isOnlyFailedProbe(resource, node.node))
-                return found;
+            if (isIgnored || onFail == OnFail.BLOCK || !isOnlyFailedProbe(resource, node.node))
+                return onFail;
             // The resource runs elsewhere. It gets a stop here, but is not restarted for being
             // active twice.
             failedProbes.computeIfAbsent(resource, _ -> new ArrayList<>()).add(node.node);
-            return markAsStopped(activity, found);
+            return markAsStopped(activity, onFail);
         }
         return switch (place.get()) {
             case HERE -> {
                 if (!activity.role.above(Role.STOPPED) && !hasEndedUnmanaged(resource, node.node))
                     activity.role = activity.activeRole();
-                yield found;
+                yield onFail;
             }
-            case NOT_HERE -> markAsStopped(activity, found);
+            case NOT_HERE -> markAsStopped(activity, onFail);
             case LEFTOVER -> {
                 activity.leftovers.addFirst(node.node);
-                yield markAsStopped(activity, found);
+                yield markAsStopped(activity, onFail);
             }
         };
     }
@@ -236,9 +242,9 @@ final class ProbedMigrations {
 
     /// Records the resource as stopped on this node, and returns what remains of its `on-fail`. Failures on this node no
     /// longer concern the resource, but they may still require fencing.
-    private static OnFail markAsStopped(ActivityBuilder activity, OnFail found) {
+    private static OnFail markAsStopped(ActivityBuilder activity, OnFail onFail) {
         activity.role = Role.STOPPED;
-        return found == OnFail.FENCE ? found : OnFail.IGNORE;
+        return onFail == OnFail.FENCE ? onFail : OnFail.IGNORE;
     }
 
     /// Returns the conclusion about the resource's latest uncertain migration, from the histories of all nodes.

@@ -35,6 +35,7 @@ final class StatusInterpreter {
     private final MigrationStates states;
     private final DisconnectedGuests guests;
     private final RecoveryRequests requests;
+    /// The containers of bundles that [FailureHandling] wants stopped. Where they run is known only after all histories.
     private final Deque<Primitive> containersToStop = new ArrayDeque<>();
 
     StatusInterpreter(
@@ -69,16 +70,20 @@ final class StatusInterpreter {
             resource.forEachPrimitive(it -> migrations.fenceVanishedEnds(it, fencing));
         // A history may show that a connection is up, which makes the history of its node readable
         // in the next pass.
-        while (readHistories(false)) {}
-        readHistories(true);
+        while (readHistories(/* isLastPass= */ false)) {}
+        readHistories(/* isLastPass= */ true);
         for (Primitive container : containersToStop) {
             builder.currentNode(container)
                     .ifPresent(node -> requests.stop(container, builder.of(node)));
         }
         for (Node node : inventoryBuilder.nodes()) remoteNodes.settle(node);
+        // The host facts depend on which nodes are lost.
         builder.facts.read();
         for (Resource resource : inventoryBuilder.topLevel())
             resource.forEachPrimitive(it -> builder.of(it).migrations = states.of(it));
+        // The next three steps need all other results. They recover resources that were not found
+        // with their changed parameters, count the failed monitors that a lost node can't repeat,
+        // and leave alone the guest nodes whose VM is in doubt.
         histories.recoverMissed();
         histories.confirmFailuresOnUncleanNodes();
         guests.settle();
@@ -122,6 +127,8 @@ final class StatusInterpreter {
                 .or(() -> state.name().flatMap(inventoryBuilder::node));
     }
 
+    /// Reads a cluster node's attributes and membership. The state of a remote or guest node follows from its connection,
+    /// so here only its fencing is read.
     private void readState(NodeState state) {
         if (state.id().isEmpty()) return;
         var found = nodeOf(state);
@@ -217,6 +224,8 @@ final class StatusInterpreter {
             remoteNodes.readAttributes(node, state);
         }
         node.historyRead = true;
+        // A resource that is no longer configured may have run inside a VM or container. Only its
+        // history names that launcher.
         boolean hasRemovedWithLauncher = false;
         for (ResourceHistory history : state.resources()) {
             hasRemovedWithLauncher |= histories.read(node, history);
