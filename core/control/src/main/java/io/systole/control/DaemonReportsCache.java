@@ -29,6 +29,7 @@ public final class DaemonReportsCache {
 
     /// The facts of a CIB that the cache depends on. When one changes, the cached reports are dropped.
     ///
+    /// @param membership for each host, whether it is a member, has joined, and has left; only compared for equality
     /// @param isWaiting  a host is lost or reboots, which shortens the lifetime of the reports
     /// @param hasCommand a maintenance run has a command, whose lease must be queried
     private record Circumstances(
@@ -60,6 +61,7 @@ public final class DaemonReportsCache {
 
     private Circumstances circumstances = new Circumstances(List.of(), false, false);
     private Instant queriedAt = Instant.EPOCH;
+    /// When the costly reports were last queried, too: the votes and the fencing history.
     private Instant allQueriedAt = Instant.EPOCH;
 
     /// Queries all reports, for a cluster that needs no cache.
@@ -79,9 +81,10 @@ public final class DaemonReportsCache {
         allQueriedAt = Instant.EPOCH;
     }
 
-    /// Returns the same instance for as long as nothing has changed, which makes comparisons cheap.
+    /// Returns the reports, and first queries those that have expired. The result is the same instance for as long as
+    /// nothing has changed, which makes comparisons cheap.
     ///
-    /// @param ofHosts queries the part that [DaemonReports#ofHosts] has
+    /// @param ofHosts queries what the hosts publish: prechecks, report attributes and failed tasks
     public synchronized DaemonReports of(
             Cluster cluster, Instant now, Supplier<DaemonReports> ofHosts) {
         Element document = cluster.document();
@@ -93,7 +96,7 @@ public final class DaemonReportsCache {
         }
         if (!isOlder(queriedAt, circumstances.isWaiting ? WHILE_WAITING : IDLE_LIFETIME, now))
             return reports;
-        boolean isNew = queriedAt.equals(Instant.EPOCH);
+        boolean wasCleared = queriedAt.equals(Instant.EPOCH);
         boolean queriesAll = circumstances.isWaiting || isOlder(allQueriedAt, STEADY, now);
         boolean areVotesSteady = reports.votes().filter(Votes::areAllFromMembers).isPresent();
         DaemonReports hosts = ofHosts.get();
@@ -111,7 +114,7 @@ public final class DaemonReportsCache {
         queriedAt = now;
         // The fencer may record a fencing only after the CIB has shown it. So after a change of the
         // circumstances, the next query reads everything once more.
-        if (queriesAll) allQueriedAt = isNew ? Instant.EPOCH : now;
+        if (queriesAll) allQueriedAt = wasCleared ? Instant.EPOCH : now;
         return reports;
     }
 

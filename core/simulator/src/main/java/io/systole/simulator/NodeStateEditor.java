@@ -115,6 +115,8 @@ public final class NodeStateEditor {
     }
 
     /// Replaces the entries with the same ids, as a controller does.
+    ///
+    /// @param emptyHistory identifies the history, and is added if the node has none with its id
     public void replaceEntries(Element emptyHistory, List<Element> entries) {
         entries.forEach(history(emptyHistory)::put);
     }
@@ -141,10 +143,14 @@ public final class NodeStateEditor {
     }
 
     void record(List<String> names, RecordedOperation operation, int expected, AgentResult result) {
-        record(names, operation, 0, expected, result);
+        record(names, operation, /* note= */ 0, expected, result);
     }
 
+    /// Records the result of an operation in the history of its resource.
+    ///
+    /// @param names the ids that the history may have, the preferred one first
     /// @param note the amount by which the scheduler's note for later plans raises the step number (see `StepNumber`)
+    /// @param expected the exit code that the transition expects
     void record(
             List<String> names,
             RecordedOperation operation,
@@ -179,6 +185,7 @@ public final class NodeStateEditor {
             int note,
             int expected,
             AgentResult result) {
+        // The new call id is one above the highest in the history.
         long call = 1;
         for (MutableElement entry : history.children()) {
             long known = LenientParser.integer(entry.attribute("call-id").orElse("0")).orElse(0);
@@ -186,7 +193,7 @@ public final class NodeStateEditor {
         }
         // Without a note the call id serves as the step number. A note is added to step number 1.
         long step = note == 0 ? call : note + 1;
-        var transition = new TransitionKey(step, -1, expected, NO_TRANSITION);
+        var transition = new TransitionKey(step, /* transition= */ -1, expected, NO_TRANSITION);
         for (Element entry : operation.entries(node, transition, call, result))
             entry.attributes().forEach(history.obtain("lrm_rsc_op", entry.id())::set);
     }

@@ -36,7 +36,8 @@ final class SimulatedCib {
         return root.freeze();
     }
 
-    /// From now on, every node that is changed gets an entry in the configuration, if it has none.
+    /// From now on, every node that is changed gets an entry in the configuration, if it has none. This lets a
+    /// simulation bring up a node that the CIB does not know.
     void adoptNodes() {
         adoptsNodes = true;
     }
@@ -90,12 +91,14 @@ final class SimulatedCib {
 
     /// Sets the membership of a node. A node that goes offline loses its histories and transient attributes.
     NodeStateEditor setOnline(String name, boolean isOnline) {
-        var node = node(name, Optional.empty());
+        var node = node(name, /* id= */ Optional.empty());
         if (!isOnline) node.forget();
         return node.setOnline(isOnline).setExpected(isOnline).set("crm-debug-origin", ORIGIN);
     }
 
     /// Returns the node's record, which is added if there is none.
+    ///
+    /// @param id the node's id, for a record that is not found by name; by default the configured id, or else the name
     NodeStateEditor node(String name, Optional<String> id) {
         return nodes.computeIfAbsent(name, _ -> findOrMake(name, id));
     }

@@ -47,7 +47,9 @@ public final class SimulatedCopies {
         if (copies.put(vm, copy) == null) cluster.resourceFaults().restoreDefinition(vm, host);
     }
 
-    /// Answers as `host.sh` does, in the steps of the calling host. A file has the name of its VM.
+    /// Answers a call as the script `host.sh` does on a real host. A file has the name of its VM.
+    ///
+    /// @param caller runs each step, so that a fault of the calling host can interrupt the call between two steps
     Reply answer(Call call, HostSteps caller) throws IOException {
         String vm = call.subject();
         return switch (call.verb()) {
@@ -58,6 +60,7 @@ public final class SimulatedCopies {
         };
     }
 
+    /// Returns the reply that [DefinitionCopy#of] parses, with 0 as the time of the file.
     private Reply read(String vm) throws IOException {
         checkUp();
         return of(vm).map(it ->
@@ -100,7 +103,7 @@ public final class SimulatedCopies {
         return caller.take(
                 StepFault.Step.WRITE,
                 () -> {
-                    // The script holds a lock instead.
+                    // The real script needs no second check, because it holds a lock.
                     checkUnchanged(vm, parts[0], next);
                     put(vm, next);
                     return new Reply(DomainHosts.Outcome.OK, "");

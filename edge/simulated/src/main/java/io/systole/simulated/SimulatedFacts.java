@@ -42,6 +42,7 @@ public final class SimulatedFacts {
 
     private Policy policy = Policy.CONTINUITY;
     private String policyEpoch = "unread";
+    // Each flag is set while a scan of its kind is scheduled, so that no second one is.
     private boolean isScanDue;
     private boolean isRenewalDue;
     private boolean isConfirmationDue;
@@ -69,6 +70,7 @@ public final class SimulatedFacts {
         return isScanDue || isConfirmationDue;
     }
 
+    /// Schedules a scan after the delay, because something has changed.
     void wake() {
         if (isScanDue || delay.isEmpty()) return;
         isScanDue = true;
@@ -111,6 +113,7 @@ public final class SimulatedFacts {
         }
     }
 
+    /// Finds one host's defects, stray guests and disk jobs, and publishes them if they have changed.
     private void scan(Snapshot now, NodeName host) {
         var defects = new ArrayList<HostFact>();
         var names = new LinkedHashMap<String, GuestName>();
@@ -155,6 +158,7 @@ public final class SimulatedFacts {
         return policy == Policy.CONTINUITY;
     }
 
+    /// Schedules the scan that confirms a suspected stray guest.
     private void scanAgain() {
         if (isConfirmationDue) return;
         isConfirmationDue = true;

@@ -73,7 +73,7 @@ public record CaseRunner(Policy policy, Instant present) {
     public Map<OutputKind, String> texts(Cib cib, EffectiveTime time) {
         var request =
                 new SimulationRequest(
-                        cib, Depth.EXECUTION, time, List.of(), List.of(), policy, present);
+                        cib, Depth.EXECUTION, time, /* modifications= */ List.of(), /* failures= */ List.of(), policy, present);
         return texts(Simulation.run(request));
     }
 
@@ -90,7 +90,7 @@ public record CaseRunner(Policy policy, Instant present) {
         report.schedule()
                 .ifPresent(schedule -> {
                     texts.put(OutputKind.GRAPH, GraphXml.write(schedule.graph()));
-                    texts.put(OutputKind.DOT, DotText.write(schedule.diagram(), false));
+                    texts.put(OutputKind.DOT, DotText.write(schedule.diagram(), /* everything= */ false));
                 });
         return texts;
     }

@@ -60,8 +60,8 @@ public final class ConformanceRun {
                 out.ifPresent(path -> CaseDirectory.write(path, testCase, Map.of()));
                 yield new CaseResult(
                         testCase,
-                        EnumSet.noneOf(OutputKind.class),
-                        EnumSet.noneOf(OutputKind.class),
+                        /* equivalent= */ EnumSet.noneOf(OutputKind.class),
+                        /* strict= */ EnumSet.noneOf(OutputKind.class),
                         Optional.of(reason));
             }
             case CaseRunner.Outcome.Texts(var texts) -> {

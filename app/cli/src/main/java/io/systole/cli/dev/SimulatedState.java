@@ -31,6 +31,7 @@ final class SimulatedState {
         return new StatusTable(dev.view(), HostStatus.of(dev.view()), vms, colors);
     }
 
+    /// Derives the row from the agent call that is running for the VM, or else from whether the VM runs.
     private static VmRow vmRow(DevCluster dev, String name) {
         Optional<NodeName> place = dev.cluster().running().host(name);
         for (SimulatedHost host : dev.cluster().hosts()) {

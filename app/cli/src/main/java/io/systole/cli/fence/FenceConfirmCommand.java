@@ -59,6 +59,7 @@ final class FenceConfirmCommand extends ClusterCommand {
                                     ? ""
                                     : ", and the cluster would recover " + String.join(", ", there),
                             risk);
+            // The exit codes LIVE and OUTAGE are 10 and 11 in the list above.
             return ExitCodes.LIVE;
         }
         boolean isSure =
@@ -71,6 +72,8 @@ final class FenceConfirmCommand extends ClusterCommand {
                     ExitCodes.OUTAGE,
                     "%s Nothing has been changed. To confirm that it is off, add --yes."
                             .formatted(risk));
+        // The operator's reason is in the CIB while the fencing lasts, so that the journal records
+        // it.
         try (var _ = new FencingNote(cluster, target, reason.given())) {
             cluster.cluster().confirmOff(target).ifRefused(Failure::refusedByCluster);
         }

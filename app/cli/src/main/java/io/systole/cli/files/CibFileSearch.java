@@ -45,6 +45,7 @@ public final class CibFileSearch {
     private final Limits limits;
     private final Predicate<String> wanted;
     private final Consumer<SearchResult> found;
+    /// Limits how much one file may unpack to, as a guard against decompression bombs.
     private UnpackingBudget budget = new UnpackingBudget();
 
     /// The path or name with which the current search began.
@@ -125,6 +126,9 @@ public final class CibFileSearch {
         read(budget.counting(in), name, 0);
     }
 
+    /// Reads a stream of any format.
+    ///
+    /// @param depth the number of archives and compressions around it
     private void read(InputStream raw, String name, int depth) throws IOException {
         if (depth > Limits.ARCHIVE_DEPTH)
             throw new IOException("it is compressed more than " + Limits.ARCHIVE_DEPTH + " times");

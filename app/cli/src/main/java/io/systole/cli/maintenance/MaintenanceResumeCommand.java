@@ -58,7 +58,7 @@ final class MaintenanceResumeCommand extends ClusterCommand {
         var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, cluster.document());
         if (change.noWait.isGiven()) {
-            requests.resume(plan, hostWork.runOptions(false))
+            requests.resume(plan, hostWork.runOptions(/* hasCommand= */ false))
                     .ifPresent(MaintenanceRunCommand::fail);
             requests.status().forEach(execution::print);
             return CommandLine.ExitCode.OK;

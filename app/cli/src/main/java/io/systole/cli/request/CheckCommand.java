@@ -32,7 +32,7 @@ public final class CheckCommand extends ClusterCommand {
             options.named("--timeout")
                     .text("TIME", "How long dependants wait for the service (default: 2m).");
     private final Flag remove = options.named("--remove").flag("Remove the check.");
-    private final ChangeOptions change = new ChangeOptions(options, false);
+    private final ChangeOptions change = new ChangeOptions(options, /* hasTimeout= */ false);
 
     public CheckCommand(ClusterAccess access) {
         super(access);
@@ -76,6 +76,7 @@ public final class CheckCommand extends ClusterCommand {
                                                         .formatted(name))),
                         wait.or(() -> present.map(ServiceCheck::timeout))
                                 .orElse(ServiceCheck.DEFAULT_TIMEOUT));
+        // Without anything to set, the command only runs the existing check.
         if (spec.given().isEmpty() && wait.isEmpty() && !change.plan.isGiven())
             return runNow(cluster, name, check);
         requireScriptOnRemoteNode(cluster, name);

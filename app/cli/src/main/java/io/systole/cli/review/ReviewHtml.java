@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /// Renders the result of `systole review` as one HTML file in the style of the web UI. It has no scripts and loads nothing, so it
 /// can be sent by mail.
 record ReviewHtml(ReviewSentences words) {
+    /// The most episodes that are drawn. An episode shows, host by host, one occasion on which healthy resources stopped.
     private static final int MOST_EPISODES = 30;
 
     String of(ReviewReport report) {
@@ -129,6 +130,7 @@ record ReviewHtml(ReviewSentences words) {
                 assessment.input());
     }
 
+    /// Returns the style sheets, with their fonts embedded as data URLs.
     private static String style() {
         String sheets =
                 Stream.of("/web/style/base.css", "/web/style/views.css", "review.css")

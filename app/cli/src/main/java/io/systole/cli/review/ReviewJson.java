@@ -13,6 +13,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// The JSON and YAML output of `systole review`.
+///
+/// @param decisions the number of saved inputs
+/// @param copies    the number of files that duplicate another input
+/// @param flaws     the problems with the input files
+/// @param comparison the result of `--compare`
 public record ReviewJson(
         String format,
         Instant from,

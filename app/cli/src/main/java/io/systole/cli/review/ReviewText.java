@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 record ReviewText(ReviewSentences words) {
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
+    /// Returns the whole report: a headline, tables of the interruptions, and remarks.
     String all(ReviewReport report) {
         Review review = report.review();
         var head = new ArrayList<>(List.of(words.period(review), ReviewSentences.headline(review)));
@@ -30,6 +31,7 @@ record ReviewText(ReviewSentences words) {
         return String.join("\n", parts);
     }
 
+    /// Returns the details of one interruption, for `--show`.
     String one(PastInterruption it) {
         InterruptionAssessment assessment = it.diagnosis();
         var lines =

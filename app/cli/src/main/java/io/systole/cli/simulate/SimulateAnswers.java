@@ -27,6 +27,7 @@ record SimulateAnswers(SimulateOptions options) {
 
     private Answers answers(Schedule schedule, Optional<ImpactReport> impact) {
         Explanation explanation = schedule.explanation();
+        // Data means JSON or YAML, as opposed to text.
         boolean isData = options.isData();
         // An advisor has a limited budget of simulations, so each query below gets its own. The
         // unrequested explanations of interruptions share this one.
@@ -74,6 +75,7 @@ record SimulateAnswers(SimulateOptions options) {
                         : whys,
                 whyNots,
                 choices,
+                // The text of an answer to --why or --why-not comes without the impact.
                 impact.filter(_ ->
                                 isData || !options.hasWhyOption() || options.isCrmSimulateFormat())
                         .map(it -> AdvisedImpact.of(it, () -> Advisor.of(schedule))),

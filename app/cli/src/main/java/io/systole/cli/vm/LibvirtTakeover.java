@@ -59,6 +59,8 @@ final class LibvirtTakeover {
     private final StateOptions options;
     private final Optional<String> directory;
     private final StateTrials trials;
+    // The planned calls: those that save or reset state, rewrite libvirt's own definitions, and
+    // remove them.
     private final List<Step> saves = new ArrayList<>();
     private final List<Call> redefinitions = new ArrayList<>();
     private final List<Call> removals = new ArrayList<>();
@@ -99,7 +101,7 @@ final class LibvirtTakeover {
         Definition definition = domain.definition();
         List<HostUse> unsafe = unsafeFiles(domain);
         if (!options.resets().isEmpty()) requireResettable(domain, former);
-        if (unsafe.isEmpty()) return new Prepared(definition, Optional.empty(), false);
+        if (unsafe.isEmpty()) return new Prepared(definition, /* obstacle= */ Optional.empty(), /* changesState= */ false);
         // The copy is stored under the domain's UUID, and fits only its firmware, so the definition
         // must name both.
         Definition identified =
@@ -136,7 +138,8 @@ final class LibvirtTakeover {
         if (!definition.isTpmKept() || obstacle.isEmpty())
             redefinitions.add(new Call(Verb.REDEFINE, kept.name(), kept.text()));
         if (obstacle.isEmpty()) planSave(domain, kept, unsafe);
-        return new Prepared(kept, obstacle, planResets(domain, kept) || obstacle.isEmpty());
+        boolean changesState = planResets(domain, kept) || obstacle.isEmpty();
+        return new Prepared(kept, obstacle, changesState);
     }
 
     /// Returns the state files that a stop or a start on another host would lose.
@@ -163,6 +166,8 @@ final class LibvirtTakeover {
     private Prepared keepExistingCopy(
             Domain domain, Definition definition, Optional<StateCopy> copy, List<HostUse> files) {
         Definition kept = DomainEditor.keepingState(definition, copy);
+        // On request, the state of a guest that was started without its saved state replaces the
+        // copy.
         boolean takesGuest = options.takesGuest() && wasStartedWithoutState(domain);
         if (takesGuest) {
             saves.add(new Step(domain.home(), new Call(Verb.SAVE_STATE, domain.vm(), kept.text())));
@@ -234,6 +239,7 @@ final class LibvirtTakeover {
                 .map(it -> StorageResources.directory(it.source()) + "/systole-state");
     }
 
+    /// Returns why the planned `copy` can't be kept, as the end of a sentence.
     private Optional<String> obstacle(
             Domain domain, Optional<StateCopy> copy, Optional<StateCopy> former) {
         if (copy.isEmpty())

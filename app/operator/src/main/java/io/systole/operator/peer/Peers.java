@@ -32,7 +32,7 @@ public final class Peers {
                 new Peer(
                         self.address().orElse(UNREACHABLE),
                         self.certificate().fingerprint(),
-                        Optional.empty()));
+                        /* secret= */ Optional.empty()));
     }
 
     /// Returns the reachable daemons of the other hosts.
@@ -52,11 +52,13 @@ public final class Peers {
                 .anyMatch(peer -> peer.fingerprint().equals(fingerprint));
     }
 
-    /// Returns empty for an unknown format, which another version may have written.
+    /// Parses an announcement. Returns empty for an unknown format, which another version may have written.
     private static Optional<Peer> read(NodeName host, String text) {
         String[] words = text.split(" ", -1);
         if (words.length != 2 && words.length != 3) return Optional.empty();
+        // A daemon may publish only `:PORT`, and is then reached by the name of its host.
         String address = words[0].startsWith(":") ? host + words[0] : words[0];
+        // Only a daemon of an earlier version publishes a third word, its secret.
         Optional<String> secret = words.length == 3 ? Optional.of(words[2]) : Optional.empty();
         return Optional.of(new Peer(address, words[1], secret));
     }

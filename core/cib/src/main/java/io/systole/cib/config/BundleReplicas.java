@@ -51,6 +51,7 @@ public record BundleReplicas(int promotedMax, int wanted, int count, List<String
         for (int i = 0; i < 4; i++) {
             var number = LenientParser.integer(parts[i]);
             if (number.isEmpty()) return Optional.empty();
+            // The limits only keep an absurd number within an int.
             octets[i] = Math.clamp(number.getAsLong(), -1, 1000);
         }
         if (octets[3] > 253) {

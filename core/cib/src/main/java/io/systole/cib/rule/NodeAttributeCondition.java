@@ -112,6 +112,7 @@ final class NodeAttributeCondition {
             };
         }
 
+        /// Whether this is `lt`, `lte`, `gt` or `gte`, which are declared last.
         boolean isOrdering() {
             return compareTo(LT) >= 0;
         }

@@ -91,6 +91,8 @@ final class UpgradeToSchema3 {
                 });
     }
 
+    /// Upgrades a block of cluster options. Options that are really defaults are removed from it, and collected in the
+    /// fields of this class.
     private Element propertySet(Element block) {
         var forResources = new ArrayList<Element>();
         var forOperations = new ArrayList<Element>();
@@ -150,6 +152,7 @@ final class UpgradeToSchema3 {
         return node.attribute("type", "").equals("normal") ? node.with("type", "member") : node;
     }
 
+    /// Upgrades a resource and its parts. The first `requires` among its operations becomes its meta-attribute.
     private static Element resource(Element original) {
         var required = new ArrayList<Element>();
         Element upgraded =
@@ -214,6 +217,8 @@ final class UpgradeToSchema3 {
         };
     }
 
+    /// Upgrades an operation: removes its `requires`, and moves the [#OPERATION_SETTINGS] to its meta-attributes.
+    ///
     /// @param required collects the `requires` of a start or promotion, which becomes a meta-attribute of the resource
     private static Element operation(Element original, List<Element> required) {
         boolean isStart = Set.of("start", "promote").contains(original.attribute("name", ""));
@@ -252,6 +257,7 @@ final class UpgradeToSchema3 {
                 TreeRewriter.block("meta_attributes", upgraded.id() + "-settings", settings));
     }
 
+    /// Returns the pair, or nothing if it is `requires`. That of a start or promotion is then added to `required`.
     private static List<Element> withoutRequires(
             Element pair, boolean isStart, List<Element> required) {
         if (!pair.attribute("name", "").equals("requires")) return List.of(pair);

@@ -54,7 +54,7 @@ public final class XmlTreeReader {
 
     public static Parsed parse(InputStream in, String fileName, Limits limits) {
         try {
-            return new Parser(fileName, false, limits).parse(Encoding.source(in));
+            return new Parser(fileName, /* keepsComments= */ false, limits).parse(Encoding.source(in));
         } catch (IOException unreadable) {
             return new Parsed.Broken(XmlErrorText.unreadable(unreadable, fileName));
         }
@@ -62,7 +62,7 @@ public final class XmlTreeReader {
 
     /// Keeps the comments between elements, which Pacemaker counts as children in its patches.
     public static Parsed parseWithComments(Reader in, String fileName) {
-        return new Parser(fileName, true, Limits.MAXIMUM).parse(new Source.Text(in));
+        return new Parser(fileName, /* keepsComments= */ true, Limits.MAXIMUM).parse(new Source.Text(in));
     }
 
     public static Parsed parse(Reader in, String fileName) {
@@ -70,12 +70,12 @@ public final class XmlTreeReader {
     }
 
     public static Parsed parse(Reader in, String fileName, Limits limits) {
-        return new Parser(fileName, false, limits).parse(new Source.Text(in));
+        return new Parser(fileName, /* keepsComments= */ false, limits).parse(new Source.Text(in));
     }
 
     /// Reads only the root element with its attributes. What follows its start tag is not read, and may be anything.
     public static Optional<Element> head(InputStream in) {
-        var parser = new Parser("", false, Limits.MAXIMUM);
+        var parser = new Parser("", /* keepsComments= */ false, Limits.MAXIMUM);
         try {
             var events = Parser.open(Encoding.source(in));
             while (parser.open.isEmpty()) parser.handle(events, events.next());

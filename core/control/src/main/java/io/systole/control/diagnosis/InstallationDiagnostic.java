@@ -20,7 +20,8 @@ final class InstallationDiagnostic {
                     new Finding(Finding.Severity.WARNING, failure.summary(), failure.advice()));
         schedulers(cluster, found);
         pacemaker(cluster, found);
-        if (cluster.isRecorded().filter(isRecorded -> !isRecorded).isPresent())
+        // The history is recorded only if systoled is enabled at boot. That may be unknown.
+        if (cluster.isRecorded().filter(isEnabled -> !isEnabled).isPresent())
             found.accept(
                     Finding.advice(
                             "The service systoled does not start with this host.",

@@ -16,13 +16,15 @@ public final class JobFinder {
     /// How long a fact outlasts its job. A backup tool still asks libvirt for the result, or begins the job for the next disk.
     private static final Duration LINGER = Duration.ofSeconds(5);
 
+    /// The age at which the fact of a job that still runs gets a new time, so that it does not expire.
     private static final Duration RENEWAL = HostFact.Busy.LIFETIME.dividedBy(2);
 
+    /// @param last when the job was last found. The time in the fact is older, because it changes only at a renewal
     private record Seen(HostFact.Busy fact, Instant last) {}
 
     private final Map<String, Seen> jobs = new LinkedHashMap<>();
 
-    /// Returns the job among the findings about the running guests.
+    /// Returns the job that a finding reports, or empty for any other finding.
     public static Optional<DiskJob> job(PrecheckResult finding) {
         return finding instanceof PrecheckResult.Found(_, var kind, var subject)
                         && kind == VmFinding.Kind.DISK_JOB
@@ -35,7 +37,8 @@ public final class JobFinder {
     public boolean update(List<PrecheckResult> findings, Instant at) {
         List<HostFact.Busy> before = facts();
         jobs.values().removeIf(it -> isOlder(it.last, at, LINGER));
-        // All are renewed together, which aborts only one transition.
+        // Each change of the facts aborts the running transition, so all facts are renewed
+        // together.
         boolean isDue = before.stream().anyMatch(it -> isOlder(it.seen(), at, RENEWAL));
         for (PrecheckResult finding : findings)
             job(finding)

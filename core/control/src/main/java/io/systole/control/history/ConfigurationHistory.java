@@ -23,15 +23,15 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
     /// @param number  the CIB's version without the count of status updates: `0.42`
     /// @param at      when this host was notified of it
     /// @param by      who changed it, if that is known: `root on xen1 (cibadmin)`
-    /// @param changes what changed, a line for each setting; none for the oldest
-    /// @param edits   `changes` without Systole's own bookkeeping
+    /// @param changes the differences from the configuration before, a line for each setting; none for the oldest
+    /// @param edits   those lines without Systole's own bookkeeping
     public record Change(
             String number,
             Instant at,
             Optional<String> by,
             List<String> changes,
             List<String> edits) {
-        private Change by(Optional<String> author) {
+        private Change withAuthor(Optional<String> author) {
             return new Change(number, at, author, changes, edits);
         }
     }
@@ -94,9 +94,9 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
             boolean isChange =
                     changes.isEmpty()
                             || !CibValues.hasSameConfiguration(documents.getLast(), document);
-            // A patch does not update the author's attributes, so a patched CIB still names the
-            // author of the previous change. That author is recorded before the new change is
-            // added.
+            // In two cases the CIB names the author of the latest known change. Either its
+            // configuration is unchanged. Or it results from a patch, which does not update the
+            // author's attributes; so the author is recorded before the new change is added.
             if (!isChange || entry.update().patch().isPresent()) noteAuthor(document);
             if (isChange) add(entry.at(), document);
         }
@@ -107,7 +107,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
                     new Change(
                             version.adminEpoch() + "." + version.epoch(),
                             at,
-                            Optional.empty(),
+                            /* by= */ Optional.empty(),
                             changes.isEmpty()
                                     ? List.of()
                                     : ConfigurationDifference.between(
@@ -130,7 +130,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
                                                     user,
                                                     document.attribute("update-origin", "?"),
                                                     document.attribute("update-client", "?")));
-            changes.set(changes.size() - 1, changes.getLast().by(author));
+            changes.set(changes.size() - 1, changes.getLast().withAuthor(author));
         }
     }
 }

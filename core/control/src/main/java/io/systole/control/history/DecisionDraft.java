@@ -28,6 +28,7 @@ final class DecisionDraft {
         this.decision = decision;
     }
 
+    /// @param down since when the resource was down, if this operation starts it
     void add(PastOperation operation, Optional<DowntimeTracker.Down> down) {
         operations
                 .computeIfAbsent(operation.resource(), _ -> new LinkedHashMap<>())
@@ -49,9 +50,12 @@ final class DecisionDraft {
 
     /// Ends an operation whose result will never be reported.
     void cutOff(PastOperation pending, HostEvent loss) {
-        add(pending.cutOff(loss.host() + " went down", loss.at()), Optional.empty());
+        add(pending.cutOff(loss.host() + " went down", loss.at()), /* down= */ Optional.empty());
     }
 
+    /// Returns the decision with its movements.
+    ///
+    /// @param reports what `systoled` has reported about the migrations, by transition key
     PastDecision decision(Map<String, MigrationReport> reports) {
         var movements = new ArrayList<Movement>();
         operations.forEach((resource, ofResource) ->

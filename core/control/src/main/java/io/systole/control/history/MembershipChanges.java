@@ -31,6 +31,7 @@ final class MembershipChanges {
     /// The latest CIB in which each host was online.
     private final Map<NodeName, Element> lastOnline = new HashMap<>();
 
+    /// Tells whether a host has the resource itself, or only the leftover of a migration.
     private final MigrationEnds ends;
 
     MembershipChanges(MigrationEnds ends) {
@@ -60,6 +61,7 @@ final class MembershipChanges {
                                         ? Kind.FENCED
                                         : Kind.LEFT;
                     };
+            // Only a host that goes down without a shutdown takes resources with it.
             boolean isSudden = was == State.ONLINE && kind != Kind.LEFT;
             events.add(
                     new HostEvent(
@@ -73,6 +75,9 @@ final class MembershipChanges {
         return events;
     }
 
+    /// Returns the host's state in this CIB.
+    ///
+    /// @param was its state in the previous CIB; null if no CIB has shown the host yet
     private State state(Element document, NodeName host, @Nullable State was, Instant at) {
         if (CibValues.isOnline(document, host)) return State.ONLINE;
         if (CibValues.hasLeft(document, host) || was == State.OFF) return State.OFF;

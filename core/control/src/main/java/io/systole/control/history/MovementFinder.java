@@ -132,6 +132,7 @@ final class MovementFinder {
         found.add(new Movement(resource, manner, from, to, first.began(), result));
     }
 
+    /// Returns the result of a movement that begins and ends with these operations, which may be the same one.
     private static Result result(PastOperation first, PastOperation last) {
         for (PastOperation operation : List.of(first, last))
             if (operation.failure().isPresent())

@@ -27,7 +27,7 @@ public interface PastDecisions {
     /// Returns the history since `from`, with only the movements that match.
     ExplainedHistory since(Instant from, Predicate<Movement> filter);
 
-    /// Returns the decisions with this number. Decisions share a number if they first showed in the same CIB.
+    /// Returns the decisions with this number, which is the version of the CIB in which they first showed.
     List<ExplainedDecision> find(String number);
 
     /// Returns the history of the named resources and hosts, merged with the fencing history.
@@ -76,6 +76,7 @@ public interface PastDecisions {
                         .toList();
         // Only a recovery after the loss of a host is caused by a host event.
         if (!decisions.isEmpty() && recoveries.isEmpty()) return List.of();
+        // Group the events of all time by absence. No movements are needed for that.
         var absences = new ArrayList<List<HostEvent>>();
         var open = new HashMap<NodeName, List<HostEvent>>();
         for (HostEvent event :

@@ -59,10 +59,13 @@ public final class GuestFollower {
     /// The CIB of the last poll, if that poll succeeded and found no outdated disk.
     private @Nullable Element settledCib;
 
+    /// The VMs whose guests may run on this host.
     private List<String> running = List.of();
     private Inspection lastAnswer = Inspection.NONE;
     private Optional<Instant> failingSince = Optional.empty();
+    /// After a reported failure, no files are written before this time.
     private Instant nextAttempt = Instant.EPOCH;
+    /// Whether the root helper has answered in the last poll.
     private boolean hasAnswered;
     private volatile List<PrecheckResult> findings = List.of();
     private volatile Instant inspectedAt = Instant.EPOCH;
@@ -99,11 +102,13 @@ public final class GuestFollower {
     /// Call this periodically while the CIB is up to date.
     public synchronized void update() {
         Instant now = clock.instant();
+        // The second condition ends the pause if the clock has been set back.
         boolean isPaused = now.isBefore(nextAttempt) && nextAttempt.isBefore(now.plus(TOLERATED));
-        // A definition that can't be written must not delay the notes about further changes.
+        // If the helper has answered, polling continues during the pause, without writing files. A
+        // definition that can't be written must not delay the notes about further changes.
         if (isPaused && !hasAnswered) return;
         try {
-            poll(!isPaused);
+            poll(/* writesFiles= */ !isPaused);
             if (isPaused) return;
             failingSince = Optional.empty();
             status.succeeded();
@@ -120,6 +125,7 @@ public final class GuestFollower {
         }
     }
 
+    /// Inspects the guests, notes their changes in the CIB, and then updates the definitions if `writesFiles` is set.
     private void poll(boolean writesFiles) throws IOException {
         Element document = cluster.document();
         boolean isKnown = document == settledCib;
@@ -149,7 +155,8 @@ public final class GuestFollower {
                 errors.add(it.getKey() + ": " + failure.getMessage());
             }
         if (!errors.isEmpty()) throw new IOException(errors.getFirst());
-        // The other hosts' copies may become equal without a change of the CIB.
+        // While a disk is outdated, each poll judges again: the other hosts' copies may become
+        // equal without a change of the CIB.
         boolean isSettled =
                 verdicts.values().stream().allMatch(it -> it.notes().outdatedDisks().isEmpty());
         settledCib = isSettled ? document : null;
@@ -203,6 +210,7 @@ public final class GuestFollower {
             if (verdict.isEdited())
                 changed = EditedDefinitions.withRestartNeeded(changed, vm, clock.instant());
             if (!verdict.notes().equals(notes)) changed = verdict.notes().in(changed, vm);
+            // Without a version, Systole does not manage the definition. Tell the operator once.
             if (notes.version().isEmpty() && notes.outdatedDisks().isEmpty())
                 for (OutdatedDisk disk : verdict.notes().outdatedDisks())
                     log.accept(
@@ -212,6 +220,7 @@ public final class GuestFollower {
         return changed;
     }
 
+    /// Writes a new version of a managed definition with the guest's disks, and removes the note of the outdated ones.
     private void follow(String vm, DefinitionNotes notes) throws IOException {
         List<OutdatedDisk> disks = notes.outdatedDisks();
         if (disks.isEmpty() || notes.version().isEmpty()) return;

@@ -21,6 +21,7 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
         BRIDGE_MISSING,
         DEFINITION_DIFFERS,
         BRIDGE_DOWN,
+        /// The connection for migrations to the host fails.
         UNREACHABLE,
         DEFINITION_OUTDATED,
         /// The host can't give the guest its saved TPM state or UEFI variables.

@@ -58,6 +58,7 @@ public record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Req
 
     @Override
     public List<MigrationProblem> defects(ChangePlan plan) {
+        // The resources that ran on a host before its drain are those that move back.
         var defects = new ArrayList<MigrationProblem>();
         for (NodeName host : hosts)
             for (String resource : Drain.ran(plan.before().document(), host))

@@ -69,6 +69,7 @@ final class ProtectionAssessor {
                 .map(it -> atRisk(it.resource() + " " + it.finding(), it.advice()));
     }
 
+    /// Reports the VMs whose service check has failed.
     private Optional<Protection> unhealthy() {
         List<FailedCheck> all = observed.failedChecks();
         List<String> others = all.stream().skip(1).map(FailedCheck::resource).toList();
@@ -90,12 +91,13 @@ final class ProtectionAssessor {
         List<NodeName> hosts = snapshot.clusterNodes();
         var missing =
                 hosts.stream().filter(it -> !CibValues.isOnline(snapshot.document(), it)).toList();
-        return new Reason.NoQuorum(missing, "")
+        return new Reason.NoQuorum(missing, /* value= */ "")
                 .ifHostStaysOff(hosts.size())
                 .map(" "::concat)
                 .orElse("");
     }
 
+    /// Reports a cluster that recovers nothing, because it has no quorum or is in maintenance mode.
     private Optional<Protection> noRecovery() {
         if (!snapshot.cib().hasQuorum() && snapshot.quorumLoss() != QuorumLoss.IGNORE)
             return Optional.of(
@@ -162,6 +164,7 @@ final class ProtectionAssessor {
                                 it.advice()));
     }
 
+    /// Reports the first resource that is in doubt, is blocked, has failed, may have failed, or is down, in this order.
     private Optional<Protection> notRunning() {
         for (PrimitiveState state : observed.primitives())
             if (state.doubt().isPresent()) {
@@ -208,6 +211,7 @@ final class ProtectionAssessor {
         return Optional.empty();
     }
 
+    /// Reports resources that are down only because an operator has stopped what they need.
     private Protection stoppedOnRequest(List<String> down) {
         List<String> stopped =
                 cluster.resources().stream()

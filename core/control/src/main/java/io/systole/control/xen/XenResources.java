@@ -43,7 +43,7 @@ public final class XenResources {
         }
     }
 
-    /// Returns whether the CIB has any such resource. Calls are cheap.
+    /// Returns whether the CIB has any resource with the agent `Xen`. Calls are cheap.
     public static boolean areIn(Element document) {
         return document.children("configuration")
                 .flatMap(configuration -> configuration.children("resources"))

@@ -84,7 +84,7 @@ public record Audit(
         if (!events.canRecover(policy))
             return new Audit(policy, List.of(), List.of(), List.of(), List.of());
         var ofHosts = new ArrayList<Supplier<List<EventImpact>>>();
-        for (NodeName host : events.hosts(policy, true))
+        for (NodeName host : events.hosts(policy, /* inService= */ true))
             ofHosts.add(() -> impactsOf(host, events, policy));
         List<EventImpact> trials =
                 workers.all(Stage.HOSTS, ofHosts).stream()
@@ -104,9 +104,10 @@ public record Audit(
         var findings = new ArrayList<>(workers.all(Stage.REMEDIES, searches));
         cases.stream().skip(MAX_ADVISED_FINDINGS).forEach(it -> findings.add(it.finding()));
         return new Audit(
-                policy, trials, findings, events.hosts(policy, false), events.down(policy));
+                policy, trials, findings, events.hosts(policy, /* inService= */ false), events.down(policy));
     }
 
+    /// Returns the impact of each event on this host, under both policies.
     private static List<EventImpact> impactsOf(
             NodeName host, EventSimulator events, Policy inForce) {
         return events.simulateAll(host, Policy.PACEMAKER).stream()
@@ -116,6 +117,8 @@ public record Audit(
 
     /// Simulates the event of `other` under `continuity`. To save time in a large cluster, reuses `other` if it shows nothing
     /// that `continuity` could improve. Drains and losses are always simulated if `continuity` is the policy in force.
+    ///
+    /// @param other the impact under the policy `pacemaker`
     private static EventImpact continuityImpact(
             EventImpact other, EventSimulator events, Policy inForce) {
         boolean mayDiffer =
@@ -167,6 +170,7 @@ public record Audit(
 
     /// Groups the impacts into findings, the worst first.
     private static List<Case> cases(Cib cib, List<EventImpact> trials) {
+        // Maps each member of a group to its group.
         var groups = new HashMap<String, String>();
         for (ResourceDefinition it : cib.resources().all().toList())
             if (it instanceof GroupDefinition group)
@@ -186,7 +190,7 @@ public record Audit(
                 // instead.
                 Goal goal =
                         isDown && name.equals(it.resource())
-                                ? new Goal.Runs(name, 1)
+                                ? new Goal.Runs(name, /* copies= */ 1)
                                 : new Goal.Spared(name, it.from());
                 harms.computeIfAbsent(origin, _ -> new ArrayList<>())
                         .add(new Harm(impact, it.resource(), root, it.because(), it.rules(), goal));
@@ -252,13 +256,13 @@ public record Audit(
                     new AuditFinding(
                             origin.event(),
                             worst.getFirst().root(),
-                            worst.getFirst().because(),
-                            worst.getFirst().because(),
+                            /* because= */ worst.getFirst().because(),
+                            /* cause= */ worst.getFirst().because(),
                             worst.stream().flatMap(it -> it.rules().stream()).distinct().toList(),
                             List.copyOf(byHost.keySet()),
                             harms.stream().map(Harm::resource).distinct().toList(),
                             origin.effect(),
-                            Optional.empty()),
+                            /* remedy= */ Optional.empty()),
                     worst);
         }
 
@@ -268,6 +272,7 @@ public record Audit(
             Schedule schedule = events.schedule(impact.host(), impact.event(), impact.policy());
             var advisor = Advisor.of(events.present(impact.policy())).forWhatIf(schedule);
             var goals = worst.stream().map(Harm::goal).toList();
+            // No fix may undo the drain or loss of this host.
             var given = Set.of(impact.host());
             Optional<Tried> tried =
                     advisor.fix(new Goal.All(goals), given)
@@ -277,7 +282,7 @@ public record Audit(
                                             : Optional.empty())
                             .map(fix -> {
                                 if (fix.goal() instanceof Goal.All)
-                                    return new Tried(fix, goals.size(), goals.size());
+                                    return new Tried(fix, /* avoided= */ goals.size(), /* of= */ goals.size());
                                 var plan = fix.appliedTo(schedule.input()).schedule().explanation();
                                 return new Tried(
                                         fix,

@@ -35,9 +35,10 @@ final class EventSimulator {
     /// The plan without any event, by policy. Outages in that plan are not blamed on an event.
     private final Map<Policy, Baseline> baseline = new HashMap<>();
 
+    /// @param promoted the resources that have a promoted instance
     private record Baseline(Observation state, List<Outcome> outcomes, List<String> promoted) {
-        /// Returns the outages that the event on this host causes: those of resources that are not interrupted without the
-        /// event, too. A healthy resource that runs only on this host always counts.
+        /// Returns the outages that the event on this host causes. It leaves out the resources that are interrupted even
+        /// without the event, except healthy ones that run only on this host.
         List<Outage> additional(List<Outage> outages, NodeName host) {
             var known =
                     outcomes.stream()
@@ -107,6 +108,7 @@ final class EventSimulator {
                 .toList();
     }
 
+    /// Returns the plan for an event. A return is planned on the state after the drain of the host.
     Schedule schedule(NodeName host, HostScenario event, Policy policy) {
         return event == HostScenario.RETURNED
                 ? returnAfter(schedule(host, HostScenario.DRAINED, policy), host)
@@ -158,11 +160,11 @@ final class EventSimulator {
                         event,
                         plan,
                         before.additional(loss.outages(), host),
-                        List.of(),
+                        /* stays= */ List.of(),
                         loss.unpromoted());
             }
             case RETURNED ->
-                    impactOf(host, event, plan, plan.impact().outages(), List.of(), List.of());
+                    impactOf(host, event, plan, plan.impact().outages(), /* stays= */ List.of(), /* unpromoted= */ List.of());
         };
     }
 

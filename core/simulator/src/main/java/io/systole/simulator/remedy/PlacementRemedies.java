@@ -16,6 +16,9 @@ import java.util.HashMap;
 import java.util.stream.Stream;
 
 /// Proposes the remedies that bring a resource to a node, keep it there, or make room for it. Used by [RemedyFinder].
+///
+/// `when(condition, remedies)` proposes remedies only if the condition holds. `provided(text, remedies)` adds a condition
+/// for the operator to check.
 final class PlacementRemedies {
     /// The most targets or VMs for which a move is proposed, because each proposal costs a simulation.
     private static final int MOST_ALIKE = 2;
@@ -87,7 +90,7 @@ final class PlacementRemedies {
         return isHopeless
                 ? provided(
                         "if it can't be made to migrate live",
-                        remedies.move(failed.resource(), failed.node(), false))
+                        remedies.move(failed.resource(), failed.node(), /* isLive= */ false))
                 : RemedyFactory.waitUntil(failed.until());
     }
 
@@ -100,6 +103,7 @@ final class PlacementRemedies {
         return targets(resource, from).limit(MOST_ALIKE).flatMap(node -> move(resource, node));
     }
 
+    /// Returns the other nodes on which the resource could run.
     private Stream<NodeName> targets(String resource, NodeName from) {
         return plan.choices(resource).stream()
                 .limit(1)
@@ -132,6 +136,8 @@ final class PlacementRemedies {
                         .flatMap(it ->
                                 targets(it, node).max(byRoom).stream()
                                         .flatMap(target -> move(it, target)));
+        // A capacity that a resource agent sets would be overwritten, so raising it is not
+        // proposed.
         return Stream.concat(
                 moves,
                 when(

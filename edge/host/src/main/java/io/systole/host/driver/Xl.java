@@ -98,7 +98,7 @@ record Xl(HostSystem host) {
         for (Row row : list()) {
             String resource = resources.get(row.name);
             if (resource != null)
-                vms.add(new HypervisorLoad.Vm(resource, row.name, row.counter, 0));
+                vms.add(new HypervisorLoad.Vm(resource, row.name, row.counter, /* resident= */ 0));
             // Skip the extra domain of a migration: its guest is counted on the other host.
             else if (XenDomain.guest(row.name).equals(row.name)) {
                 otherSeconds += row.counter.cpuSeconds();
@@ -112,7 +112,7 @@ record Xl(HostSystem host) {
                 vms,
                 Optional.of(
                         new HypervisorLoad.Machine(
-                                capacity, new Counter(otherSeconds, otherMemory), !isDom0Fixed)));
+                                capacity, new Counter(otherSeconds, otherMemory), /* lacksOwnMemory= */ !isDom0Fixed)));
     }
 
     private static long number(String info, String name) throws IOException {

@@ -65,6 +65,7 @@ final class XlDriver implements GuestDriver {
         var senderArguments = new HashSet<>(migrations.sentWords());
         List<Xl.Row> rows = xl.list();
         senderArguments.addAll(migrations.sentWords());
+        // The id 0 is Domain-0, the host itself.
         return rows.stream()
                 .filter(it -> it.id() != 0)
                 .map(it ->
@@ -73,7 +74,7 @@ final class XlDriver implements GuestDriver {
                                 it.state(),
                                 Optional.ofNullable(resources.get(XenDomain.guest(it.name()))),
                                 OptionalInt.of(it.id()),
-                                Stream.of(
+                                /* isSent= */ Stream.of(
                                                 Integer.toString(it.id()),
                                                 it.name(),
                                                 XenDomain.guest(it.name()))
@@ -83,7 +84,7 @@ final class XlDriver implements GuestDriver {
 
     /// Destroys a domain if it still has this name, the name is that of a migration's second domain, and it does not run.
     void removeLeftover(int id, String name) throws IOException {
-        if (!new XenDomain(name, id, State.PAUSED, false).isCopy())
+        if (!new XenDomain(name, id, State.PAUSED, /* isSent= */ false).isCopy())
             throw new IOException("'%s' is not the name of a leftover".formatted(name));
         if (xl.list().stream()
                 .noneMatch(it ->
@@ -111,10 +112,10 @@ final class XlDriver implements GuestDriver {
                 guests.put(
                         domain,
                         new InspectedGuest(
-                                List.of(),
+                                /* images= */ List.of(),
                                 XenDiskComparison.between(definition, used),
-                                Optional.empty(),
-                                Optional.empty()));
+                                /* pause= */ Optional.empty(),
+                                /* xml= */ Optional.empty()));
         });
         return new Inspection(guests, Map.of());
     }
@@ -131,9 +132,9 @@ final class XlDriver implements GuestDriver {
     @Override
     public DomainFiles files(String domain) {
         return new DomainFiles(
-                Optional.empty(),
-                host.root().resolve("var/lib/xen/save").resolve(domain),
-                Optional.empty());
+                /* ownDefinition= */ Optional.empty(),
+                /* savedImage= */ host.root().resolve("var/lib/xen/save").resolve(domain),
+                /* snapshots= */ Optional.empty());
     }
 
     @Override

@@ -13,8 +13,8 @@ final class PollSchedule {
     private static final int PAUSE_FACTOR = 4;
 
     private final Duration alertInterval;
-    private Instant alerted = Instant.EPOCH;
-    private Instant polled = Instant.EPOCH;
+    private Instant alertedAt = Instant.EPOCH;
+    private Instant lastPollEnd = Instant.EPOCH;
     private boolean isRequested;
     private Duration lastPollDuration = Duration.ZERO;
 
@@ -27,15 +27,16 @@ final class PollSchedule {
         isRequested = true;
     }
 
+    /// Makes polls frequent for a while, because a change is likely.
     void alert(Instant now) {
-        alerted = now;
+        alertedAt = now;
     }
 
     /// Returns whether a poll is due, and if so consumes the request. A later request causes another poll.
     boolean takeTurn(Instant now) {
         // The clock may have been set back.
-        Duration since = Duration.between(polled, now).abs();
-        boolean isAlert = Duration.between(alerted, now).abs().compareTo(ALERT_DURATION) < 0;
+        Duration since = Duration.between(lastPollEnd, now).abs();
+        boolean isAlert = Duration.between(alertedAt, now).abs().compareTo(ALERT_DURATION) < 0;
         boolean isWanted = isRequested || (isAlert && since.compareTo(alertInterval) >= 0);
         boolean isDue =
                 since.compareTo(IDLE_INTERVAL) >= 0
@@ -47,7 +48,7 @@ final class PollSchedule {
     }
 
     void polled(Instant began, Instant ended) {
-        polled = ended;
+        lastPollEnd = ended;
         lastPollDuration = Duration.between(began, ended);
     }
 }

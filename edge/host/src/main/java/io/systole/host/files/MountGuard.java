@@ -133,8 +133,8 @@ public final class MountGuard {
         }
     }
 
-    private static boolean isWithin(Duration time, long nanos) {
-        return System.nanoTime() - nanos < time.toNanos();
+    private static boolean isWithin(Duration time, long sinceNanos) {
+        return System.nanoTime() - sinceNanos < time.toNanos();
     }
 
     /// Tracks whether one mount answers. While it hangs, it is probed in the background, and accesses fail at once.
@@ -148,9 +148,11 @@ public final class MountGuard {
             this.mount = mount;
         }
 
+        /// Probes the mount, unless it hangs or has just answered, and returns whether it may be accessed.
         synchronized boolean answers() throws IOException, InterruptedException {
             if (!hangs && !isWithin(FRESH, answeredAt)) {
                 if (probe()) answeredAt = System.nanoTime();
+                // No access has begun, so there is none to wait for.
                 else markHung(CompletableFuture.completedFuture(mount));
             }
             return !hangs;

@@ -104,10 +104,11 @@ final class LocalFiles implements HostFiles {
             return mounts.access(path, () -> resolve(path));
         } catch (MountGuard.HungMountException hung) {
             return new PathLocation(
-                    true, fileSystem(path), List.of(table.resolve(path).toString()));
+                    /* exists= */ true, fileSystem(path), List.of(table.resolve(path).toString()));
         }
     }
 
+    /// Follows the links in a path. Of a missing file, the nearest existing directory is resolved instead.
     private PathLocation resolve(Path path) throws IOException {
         Path existing = path;
         while (!FileErrors.exists(existing))
@@ -118,7 +119,7 @@ final class LocalFiles implements HostFiles {
         if (!exists || !real.startsWith("/dev") || Files.isRegularFile(real))
             return new PathLocation(exists, fileSystem(real), names);
         names.addAll(otherNames(real));
-        return new PathLocation(true, "block", names);
+        return new PathLocation(/* exists= */ true, "block", names);
     }
 
     private String fileSystem(Path path) {

@@ -39,6 +39,7 @@ public final class StateCommands {
 
     /// Restores the files before a start.
     public void prepare(Definition domain) throws IOException {
+        // If this is the throw-away domain that tests the hook, record that the hook works.
         new HookTrial(programs, root).notice(domain);
         if (domain.stateCopy().isEmpty()) return;
         try {
@@ -91,10 +92,11 @@ public final class StateCommands {
         // Unless the guest runs here, another host may have newer state, so only newer files are
         // saved.
         if (guest == null || guest.isInTransit()) {
-            keeper.adopt(definition, copy, false);
+            keeper.adopt(definition, copy, /* isRunning= */ false);
             return;
         }
-        keeper.adopt(guest.xml(), copy, true);
+        keeper.adopt(guest.xml(), copy, /* isRunning= */ true);
+        // The hook reads the state copy from the running domain when that stops or migrates.
         guests.note(definition.hypervisor(), definition.name(), copy);
     }
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 ///
 /// libvirt's hook calls [#restore] before a guest starts and [#release] after it has stopped; in between, `StateSaver`
 /// calls [#saveRunning]. A guest that was started without the hook may have blank files. So only guests whose files stem
-/// from their copies may replace these; [TrackedGuests] remembers which.
+/// from their state copy, the *tracked* guests, may replace that copy; [TrackedGuests] remembers which.
 public final class StateKeeper {
     @FunctionalInterface
     private interface Action {
@@ -43,7 +43,7 @@ public final class StateKeeper {
                 files -> {
                     // If the save after the last stop has failed, the local files may be the newest
                     // state.
-                    if (tracked.isUnsaved(domain)) files.save(false);
+                    if (tracked.isUnsaved(domain)) files.save(/* isRunning= */ false);
                     tracked.forget(domain);
                     files.restore(mounts.table());
                     tracked.noteRestored(domain);
@@ -58,14 +58,15 @@ public final class StateKeeper {
                 domain,
                 copy,
                 files -> {
-                    files.save(false);
+                    files.save(/* isRunning= */ false);
                     tracked.forget(domain);
                 });
     }
 
     /// Saves the files of a running guest.
     ///
-    /// @return false if the guest was started without the hook, and its files differ from the copies. Then these stay as they are
+    /// @return false if the guest was started without the hook, and its files differ from the copies. The copies are then
+    ///     kept
     public boolean saveRunning(Definition guest, StateCopy copy) throws IOException {
         var files = new StateFiles(guest, copy);
         return onStorage(
@@ -81,7 +82,7 @@ public final class StateKeeper {
                         return false;
                     }
                     tracked.noteRunning(guest, process.get());
-                    files.save(true);
+                    files.save(/* isRunning= */ true);
                     return true;
                 });
     }
@@ -94,7 +95,7 @@ public final class StateKeeper {
                 domain,
                 copy,
                 files -> {
-                    createTop(copy);
+                    createStateDirectory(copy);
                     files.save(isRunning);
                     if (isRunning) tracked.noteRestored(domain);
                 });
@@ -113,7 +114,7 @@ public final class StateKeeper {
                 domain,
                 copy,
                 files -> {
-                    createTop(copy);
+                    createStateDirectory(copy);
                     files.reset(name);
                 });
     }
@@ -162,7 +163,7 @@ public final class StateKeeper {
                 });
     }
 
-    private static void createTop(StateCopy copy) throws IOException {
+    private static void createStateDirectory(StateCopy copy) throws IOException {
         Path top = Path.of(copy.directory());
         if (!GuardedDirectory.exists(top)) HelperDirectories.createDirectory(top);
     }
@@ -190,6 +191,7 @@ public final class StateKeeper {
         } catch (AccessDeniedException refused) {
             var mount = mounts.table().of(top).filter(it -> it.mayHang());
             if (mount.isEmpty()) throw refused;
+            // The source of an NFS mount is `SERVER:/PATH`.
             String[] export = mount.get().source().split(":(?=/)", 2);
             Path below = mount.get().directory().relativize(mounts.table().resolve(top));
             throw new IOException(

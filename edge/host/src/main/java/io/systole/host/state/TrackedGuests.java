@@ -15,11 +15,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Remembers, until the host reboots, which guests' state files on this host stem from their copies. Only those may replace a copy:
-/// a guest that was started without the hook may have blank ones.
+/// Remembers, until the host reboots, the guests whose local TPM state and UEFI variables were restored from their state
+/// copy. Only the files of these *tracked* guests may replace the copy: a guest that was started without libvirt's hook may
+/// have blank files. [StateKeeper] does the saving and restoring.
 ///
-/// Each such guest has a mark, named after its UUID. That is empty after a restore, then holds the id of the QEMU process, and says
-/// `stopped` until the files are saved for the last time.
+/// Each tracked guest has a *mark*, a file named after its UUID. The mark is empty after a restore, and then holds the id
+/// of the QEMU process. From the guest's stop until its files are saved, it says `stopped`.
 final class TrackedGuests {
     private static final String STOPPED = "stopped";
     private static final Pattern UUID = Pattern.compile("<uuid>([\\w-]+)</uuid>");
@@ -57,6 +58,7 @@ final class TrackedGuests {
         Files.deleteIfExists(mark(domain.uuid()));
     }
 
+    /// Returns whether this QEMU process has started with restored files. A mark with another id is from an earlier run.
     boolean isTracked(Definition guest, String process) throws IOException {
         return read(mark(guest.uuid()))
                 .filter(it -> it.isEmpty() || it.equals(process))

@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.DataFormatException;
 
-/// Reads past CIBs from the files of a [Journal], even while it is being written.
+/// Reads past CIBs from the files of a [Journal], even while it is being written. A file is a series of [Frame]s, each
+/// with a whole CIB or with a patch to the CIB before.
 public final class JournalReader implements PastCibs {
     private final JournalFiles files;
 
@@ -106,8 +107,8 @@ public final class JournalReader implements PastCibs {
                         new Frame(
                                         entry.at(),
                                         entry.update().version(),
-                                        true,
-                                        compressor.compress(text, true))
+                                        /* isWhole= */ true,
+                                        compressor.compress(text, /* isFirst= */ true))
                                 .bytes()
                                 .array());
             }
