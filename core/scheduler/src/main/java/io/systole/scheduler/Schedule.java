@@ -57,6 +57,8 @@ public final class Schedule {
     private final Situation situation;
     private final Constraints constraints;
     private final CandidatePlan candidate;
+
+    /// The candidate's plan without the actions that could never begin, and without the optional orders.
     private final ImpactAnalysis analysis;
     private final Set<PlannedAction> postponedBoots;
     private final ActionPlan plan;
@@ -65,7 +67,8 @@ public final class Schedule {
     private @Nullable TransitionGraph graph;
     private @Nullable AwaitedServices services;
 
-    /// @param plan the candidate's plan, with the optional orders added
+    /// @param plan the candidate's plan, with the optional orders added by [Scheduler]
+    /// @param isCutShort whether planning has ended at its limit of rounds
     Schedule(
             Input input,
             CandidatePlan candidate,
@@ -84,7 +87,7 @@ public final class Schedule {
         this.explanation = explanation;
     }
 
-    /// Returns the starts that are postponed to the next transition, and all actions that wait for these starts.
+    /// Returns the starts (*boots*) that are postponed to the next transition, and all that waits for them.
     /// [PostponedBoots] decides which, for example the start of a dependency whose running dependant can't be stopped yet.
     /// The explanation still includes the postponed actions.
     private Set<PlannedAction> postponedBoots() {

@@ -21,6 +21,7 @@ final class InstanceAssigner {
         this.builder = context.builder;
     }
 
+    /// How many instances may be placed in all, and on one node.
     private record Limits(int total, int perNode) {}
 
     void assign(Resource parent, List<Resource> instances, int total, int perNode) {
@@ -33,8 +34,10 @@ final class InstanceAssigner {
             if (placed >= total) {
                 builder.banFromAllNodes(instance, Cause.INSTANCE, "collective_limit_reached");
             } else if (!builder.isInAssignment(instance)) {
+                // The condition skips an instance that is being placed further up the call stack,
+                // which happens in a loop of colocations.
                 banFromUnavailableNodes(instance, parent, limits);
-                var node = context.assign(instance, Optional.empty(), AssignmentMode.FINAL);
+                var node = context.assign(instance, /* wanted= */ Optional.empty(), AssignmentMode.FINAL);
                 if (node.isPresent()) {
                     builder.scores(parent).incrementCounter(node.get());
                     placed++;
@@ -74,7 +77,7 @@ final class InstanceAssigner {
                             current.get(),
                             parent,
                             limits,
-                            limits.total() - held - placed)) placed++;
+                            /* budget= */ limits.total() - held - placed)) placed++;
         }
         return placed;
     }
@@ -89,6 +92,8 @@ final class InstanceAssigner {
                 .currentNode(instance)
                 .filter(node -> {
                     var condition = builder.of(node);
+                    // The record score is the node's own score, which is negative if it can't run
+                    // anything.
                     if (!condition.isUsable() || condition.recordScore().isNegative()) return false;
                     NodeScores scores = builder.scores(parent);
                     return !scores.has(node) || scores.counter(node) < evenShare;
@@ -104,13 +109,15 @@ final class InstanceAssigner {
             Resource instance, Node current, Resource parent, Limits limits, int budget) {
         if (!builder.isOpen(current, builder.scores(instance))) return false;
         var saved = new SavedScores(instance);
+        // The reservations are counted in a copy of the parent's scores, which is dropped at the
+        // end.
         NodeScores parentScores = builder.scores(parent);
         builder.changeScores(parent, parentScores.copy());
         boolean kept = false;
         for (int reserved = 0; reserved < budget; reserved++) {
             if (builder.isInAssignment(instance)) break;
             banFromUnavailableNodes(instance, parent, limits);
-            var node = context.assign(instance, Optional.of(current), AssignmentMode.TENTATIVE);
+            var node = context.assign(instance, /* wanted= */ Optional.of(current), AssignmentMode.TENTATIVE);
             node.ifPresent(builder.scores(parent)::incrementCounter);
             if (node.isPresent() && node.get() == current) {
                 kept = true;
@@ -128,7 +135,8 @@ final class InstanceAssigner {
         return kept;
     }
 
-    /// Bans an instance from nodes that can't take it or are full.
+    /// Bans an instance, and the members of a cloned group, from the nodes that the parent may not use or that have their
+    /// maximum of instances. An instance beyond `clone-max` is banned from all nodes.
     private void banFromUnavailableNodes(Resource instance, Resource parent, Limits limits) {
         NodeScores scores = builder.scores(instance);
         NodeScores allowed = builder.scores(parent);
@@ -138,10 +146,10 @@ final class InstanceAssigner {
                             && builder.isOpen(node, allowed)
                             && allowed.counter(node) < limits.perNode();
             if (possible) continue;
-            scores.ban(node, Cause.INSTANCE, "");
+            scores.ban(node, Cause.INSTANCE, /* detail= */ "");
             for (Resource member : instance.children())
                 if (builder.scores(member).has(node))
-                    builder.scores(member).ban(node, Cause.INSTANCE, "");
+                    builder.scores(member).ban(node, Cause.INSTANCE, /* detail= */ "");
         }
     }
 

@@ -20,6 +20,8 @@ final class NodeLoads implements NodeOrder.Load {
     private final Inventory inventory;
     private final List<NodeCondition> conditions;
     private final List<Utilization> free;
+
+    /// The number of resources placed on each node. Like the two lists above, it is indexed by node.
     private final int[] resources;
     private @Nullable List<Node> unusable;
 
@@ -53,7 +55,8 @@ final class NodeLoads implements NodeOrder.Load {
         }
     }
 
-    /// A remote node can be used only if its connection will be up.
+    /// Updates a remote node's condition after its connection has been placed. The node can be used only if the connection
+    /// will be up.
     void connectionPlaced(Node remote, Optional<Node> host, Role nextRole) {
         var before = of(remote);
         boolean up = host.isPresent() && nextRole != Role.STOPPED;
@@ -81,6 +84,7 @@ final class NodeLoads implements NodeOrder.Load {
         return conditions;
     }
 
+    /// Counts a resource on the node, and subtracts its utilization. [#giveBack] undoes this.
     void take(Node node, Utilization need) {
         resources[node.index()]++;
         free.set(node.index(), free(node).minus(need));
@@ -96,6 +100,7 @@ final class NodeLoads implements NodeOrder.Load {
         free.set(node.index(), free(node).minus(need));
     }
 
+    /// Undoes [#reserve].
     void release(Node node, Utilization need) {
         free.set(node.index(), free(node).plus(need));
     }

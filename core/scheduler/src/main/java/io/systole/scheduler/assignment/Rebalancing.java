@@ -38,7 +38,8 @@ final class Rebalancing {
                 && !drawsServiceAlong(resource, from);
     }
 
-    /// Whether the move would force another resource off the node, which would change the balance again.
+    /// Whether the move to `node` would force another resource off that node by a colocation with -INFINITY, which would
+    /// change the balance again.
     private boolean displaces(Primitive resource, Node node) {
         return resource.lineage().stream()
                 .flatMap(it -> constraints.withThis(it).stream())
@@ -47,7 +48,7 @@ final class Rebalancing {
                 .anyMatch(it -> situation.of(it).active().contains(node));
     }
 
-    /// Whether a colocated resource on the node would follow this one by stop and start.
+    /// Whether a colocated resource that can't migrate would follow this one away from `node`, and so be interrupted.
     private boolean drawsServiceAlong(Primitive resource, Node node) {
         return resource.lineage().stream()
                 .flatMap(it -> constraints.withThis(it).stream())
@@ -60,9 +61,11 @@ final class Rebalancing {
     /// move would just reverse the difference, and the resource could move back and forth forever.
     private boolean lasts(Primitive resource, Node from, Node to) {
         var need = Utilization.read(resource.utilization());
+        // Without balanced utilization, the load of a node is its number of resources.
         if (inventory.options().placement() != PlacementStrategy.BALANCED || need.isEmpty())
             return situation.runningOn(from).size() - situation.runningOn(to).size() > 1;
-        // The sum of the squares of the free capacities must fall.
+        // The balance improves if the sum of the squares of the free capacities falls. For each
+        // kind of capacity, the move lowers that sum by 2 * need * gain.
         var gain = free(to).minus(free(from)).minus(need);
         return need.byName().keySet().stream()
                         .mapToLong(name -> (long) need.of(name) * gain.of(name))

@@ -28,9 +28,15 @@ public final class Constraints {
     private final ColocationIndex colocations;
     private final List<TicketEffect> ticketEffects;
     private final List<RecoveryNeed.FencingWanted> demands;
-    private final Set<Primitive> frozen = new HashSet<>();
+    private final Set<Primitive> frozenByTicket = new HashSet<>();
+
+    /// The resources that must not be promoted, each with the ticket that it lacks.
     private final Map<Resource, String> unpromotable;
+
+    /// The colocations as they apply once all resources are placed.
     private final ColocationPartners afterPlacement;
+
+    /// The `on-move` setting of each ordering, by constraint id.
     private final Map<String, OnMove> onMove = new HashMap<>();
 
     private Constraints(
@@ -47,7 +53,7 @@ public final class Constraints {
         this.demands = List.copyOf(tickets.demands);
         this.unpromotable = tickets.unpromotable;
         for (TicketEffect effect : ticketEffects)
-            if (effect instanceof TicketEffect.Freeze(var primitive, _)) frozen.add(primitive);
+            if (effect instanceof TicketEffect.Freeze(var primitive, _)) frozenByTicket.add(primitive);
         this.afterPlacement = new ColocationPartners(colocations, ColocationPartners.Progress.DONE);
     }
 
@@ -91,6 +97,8 @@ public final class Constraints {
         for (ConstraintDefinition definition : inventory.cib().configuration().constraints())
             if (definition instanceof OrderDefinition order)
                 constraints.onMove.put(order.id(), OnMove.of(order));
+        // The implied colocations come last, because they depend on which resources the tickets
+        // have frozen.
         var implied =
                 new ImpliedColocations(
                         primitive ->
@@ -156,7 +164,7 @@ public final class Constraints {
 
     /// Whether a lost ticket forbids any action on the resource.
     public boolean isFrozen(Resource resource) {
-        return resource instanceof Primitive primitive && frozen.contains(primitive);
+        return resource instanceof Primitive primitive && frozenByTicket.contains(primitive);
     }
 
     /// Whether a missing ticket stops or demotes the resource.

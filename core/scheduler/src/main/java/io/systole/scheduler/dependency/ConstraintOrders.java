@@ -43,10 +43,12 @@ public final class ConstraintOrders {
     /// @param thens events that wait for the gate
     static void addGate(
             PlanDraft draft, Ordering.AtLeast ordering, List<Event> firsts, List<Event> thens) {
+        // The gate has no node.
         Action gate = draft.clusterAction(ordering.gate(), Optional.empty());
         gate.setPseudo(true);
         gate.setMinimumRunnable(ordering.minimum());
         var gateEnd = ActionOrder.side(gate);
+        // Each first action counts towards the minimum, and makes the gate appear in the graph.
         for (Event first : firsts)
             draft.order(end(first), gateEnd, OrderFlag.GATE_COUNT, OrderFlag.SHOWS_THEN);
         TaskName task =
@@ -59,8 +61,12 @@ public final class ConstraintOrders {
         return ActionOrder.side(event.resource(), event.task());
     }
 
-    /// Returns the flags that implement an ordering of this force. [OrderFlag] describes the effect of each. A mandatory
-    /// ordering blocks `then` (`GATE`) only if `first` brings a resource up: a resource can't run without its dependency.
+    /// Returns the flags that implement an ordering of this force. `PLAIN` only sets the sequence. With `PULLS_THEN` a
+    /// required `first` makes `then` required, and with `PULLS_FIRST` a required `then` keeps `first` from being part of a
+    /// live migration. [OrderFlag] describes the others.
+    ///
+    /// A mandatory ordering blocks `then` (`GATE`) only if `first` brings a resource up: a resource can't run without its
+    /// dependency.
     static OrderFlags flags(Force force, TaskName firstTask) {
         return switch (force) {
             case MANDATORY -> {

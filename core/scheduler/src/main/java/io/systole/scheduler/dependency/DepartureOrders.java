@@ -24,6 +24,10 @@ import java.util.Set;
 /// web leaves ─┬─> disk stop on xen1            web leaves ─> disk stop on xen1
 ///             └─> disk stop on xen3      =>                  disk stop on xen3
 /// ```
+///
+/// @param serving finds the instances that a dependant uses
+/// @param handover knows whether an instance can start on its new node before it stops on its old one
+/// @param minima the orderings that need only a minimum number of instances, as with `clone-min`
 record DepartureOrders(
         EventOrders orders,
         Situation situation,
@@ -35,19 +39,25 @@ record DepartureOrders(
     /// first.
     void add(Ordering.Pair pair, Event dependant, Event supplier) {
         OrderFlags flags = ConstraintOrders.flags(pair.force(), dependant.task());
+        // Only a running primitive uses particular instances. Any other dependant is ordered before
+        // the whole supplier.
         if (!(dependant.resource() instanceof Primitive user) || !situation.of(user).isActive()) {
             orders.add(dependant, supplier, flags);
             return;
         }
+        // Present if the pair is the stop direction of an ordering with a minimum.
         var minimum = minima.mirroredBy(pair);
         // With `on-move=keep` the dependant keeps running, so no instance has to wait for it.
         if (minimum.filter(it -> minima.isKept(it, user)).isPresent()) return;
         if (supplier.task().equals(Task.DEMOTE)) precedeRecoveries(dependant, supplier.resource());
+        // What the dependant will use after the transition: the instances on its own node, those on
+        // other nodes, the whole supplier (`ALL`), or `NOTHING` because it will not run.
         ServedBy servedBy =
                 minimum.map(it -> minima.servedBy(it, user))
                         .orElseGet(() -> serving.servedBy(supplier, user));
         var usedNow =
                 serving.now(supplier.resource(), supplier.task(), situation.of(user).active());
+        // No single instances can be picked out, so the whole supplier waits.
         if (servedBy == ServedBy.ALL || (servedBy == ServedBy.NOTHING && usedNow.isEmpty())) {
             orders.add(dependant, supplier, flags);
             return;
@@ -59,9 +69,10 @@ record DepartureOrders(
                                 supplier.resource(),
                                 supplier.task(),
                                 assignment.node(user).orElseThrow());
-        // A live migration needs an overlap: the supplier is up on source and target at once.
-        // Without an overlap the constraint's own flags apply, which can prevent the live
-        // migration.
+        // A live migration needs an overlap: the supplier is up on source and target at once. With
+        // an overlap, the instance only waits until the dependant has left (`LEAVES_FIRST`).
+        // Without one the constraint's own flags apply too, and `PULLS_FIRST` then turns the
+        // dependant's migration into a stop and a start.
         var flagsWithoutOverlap =
                 flags.has(OrderFlag.PULLS_FIRST) ? flags.with(OrderFlag.LEAVES_FIRST) : flags;
         boolean startsAfterOthers = startsAfterOthers(supplier, usedOnTarget);

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Explains planned actions that will never begin, because in the end they wait for themselves.
+///
+/// @param neverBegun the actions of the plan that can never begin
 record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIndex constraints) {
 
     boolean affects(Primitive resource) {
@@ -41,10 +43,10 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
         for (int i = chain.size() - 1; i > 0; i--) {
             Resource waiting = chain.get(i - 1);
             Resource other = chain.get(i);
-            var bond =
+            var ordering =
                     ResourceLink.order(other, waiting, constraints)
                             .or(() -> ResourceLink.order(waiting, other, constraints));
-            var link = new Reason.WaitsInVain(waiting.plainName(), other.plainName(), bond);
+            var link = new Reason.WaitsInVain(waiting.plainName(), other.plainName(), ordering);
             if (!Cause.reasons(rest).contains(link)) rest = List.of(link.causedBy(rest));
         }
         return rest;
@@ -64,6 +66,7 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
                 if (closes) return chain;
             }
             if (!seen.add(action)) return chain;
+            // Follow an order of the graph (a taken input) to an action that will not happen.
             at =
                     plan.inputs(action).stream()
                             .filter(PlannedInput::isTaken)

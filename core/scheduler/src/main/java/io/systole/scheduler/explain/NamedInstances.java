@@ -26,8 +26,8 @@ record NamedInstances(Resource collective, String name, List<Primitive> all, int
     static NamedInstances of(Resource resource) {
         return switch (resource) {
             case Primitive primitive ->
-                    new NamedInstances(primitive, primitive.id(), List.of(primitive), 1);
-            case Group group -> new NamedInstances(group, group.id(), group.members(), 1);
+                    new NamedInstances(primitive, primitive.id(), List.of(primitive), /* most= */ 1);
+            case Group group -> new NamedInstances(group, group.id(), group.members(), /* most= */ 1);
             case Clone clone -> of(clone, clone.baseId(), _ -> true);
             case Bundle bundle -> {
                 var containers = bundle.replicas().stream().map(Bundle.Replica::container).toList();
@@ -47,6 +47,7 @@ record NamedInstances(Resource collective, String name, List<Primitive> all, int
                 : of(instance);
     }
 
+    /// Represents each instance of the clone by its first primitive that is `meant`.
     private static NamedInstances of(Clone clone, String name, Predicate<Primitive> meant) {
         var found = new ArrayList<Primitive>();
         for (Resource instance : clone.children())

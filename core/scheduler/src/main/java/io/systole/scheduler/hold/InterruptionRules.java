@@ -11,6 +11,8 @@ import java.util.List;
 final class InterruptionRules {
     private InterruptionRules() {}
 
+    /// Returns the restrictions that were `found` so far for the next round, together with those that prevent the
+    /// interruptions of the reviewed plan. `pins` are the fixed placements.
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var rules = rules(review);
         var placements = new ArrayList<>(found.pins());

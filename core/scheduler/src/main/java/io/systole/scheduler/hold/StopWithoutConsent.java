@@ -17,8 +17,10 @@ import java.util.Optional;
 record StopWithoutConsent(PlanReview review) implements HoldRule {
     @Override
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
+        // `UNASKED` means that no setting or request allows the interruption.
         if (interruption.justification() != Justification.UNASKED) return Optional.empty();
-        // With these two causes, keeping the root on its node would not prevent the interruption.
+        // Holding the root helps only if its move is the cause. That is not so if related resources
+        // are rearranged, or if the root is in doubt.
         boolean rootMoves =
                 switch (interruption.cause().kind()) {
                     case REARRANGED, IN_DOUBT -> false;
@@ -36,7 +38,8 @@ record StopWithoutConsent(PlanReview review) implements HoldRule {
         return Optional.of(PlanRestrictions.by(review.running().hold(root, reason)));
     }
 
-    /// Holds the interrupted resource. If an earlier round's hold was not enough, the new hold also exempts it from orderings.
+    /// Holds the interrupted resource. Usually it is enough to keep its node (`KEEP_NODE`). If an earlier round's hold was
+    /// not enough, or no move is the cause, the hold also exempts it from orderings (`KEEP_RUNNING`).
     private Optional<Hold> hold(Interruption interruption, boolean rootMoves) {
         Primitive resource = interruption.resource();
         var holds = review.holds();
@@ -53,6 +56,7 @@ record StopWithoutConsent(PlanReview review) implements HoldRule {
     }
 
     /// Whether `root` belongs to a bundle's replica on another node, while the resource uses the replica on its own node.
+    /// The resource does not depend on such a root, so holding the root would not help.
     private boolean isAnotherReplica(Primitive root, Primitive resource) {
         var running = review.running();
         if (!(root.topIncludingBundle() instanceof Bundle bundle) || !running.canBeHeld(resource))

@@ -110,6 +110,7 @@ final class NodeRegistry {
         completeSiteName(node);
     }
 
+    /// Sets Pacemaker's built-in attributes, which rules can test. Also finds the DC.
     private void setBuiltIns(Node node) {
         var attributes = node.mutableAttributes();
         attributes.put("#uname", node.name().value());
@@ -121,6 +122,7 @@ final class NodeRegistry {
         options.raw("cluster-name").ifPresent(name -> attributes.put("#cluster-name", name));
     }
 
+    /// Sets `#site-name`, unless it is set already: to the node's `site-name`, or else to the name of the cluster.
     private void completeSiteName(Node node) {
         var attributes = node.mutableAttributes();
         if (attributes.containsKey("#site-name")) return;

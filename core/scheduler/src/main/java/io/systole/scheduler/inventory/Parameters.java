@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The first result for a resource and node is kept, even if the node's attributes change later.
 final class Parameters {
+    /// The slot of the table that applies without a node. The table of a node is in the slot after its index.
     private static final int WITHOUT_NODE = 0;
 
     private final RuleContext context;
-    private final List<@Nullable OfResource> byResource = new ArrayList<>();
+    private final List<@Nullable CachedTables> byResource = new ArrayList<>();
 
     Parameters(RuleContext context) {
         this.context = context;
@@ -29,7 +30,7 @@ final class Parameters {
         while (byResource.size() <= resource.index()) byResource.add(null);
         var known = byResource.get(resource.index());
         if (known == null) {
-            known = new OfResource(dependsOnNode(resource));
+            known = new CachedTables(dependsOnNode(resource));
             byResource.set(resource.index(), known);
         }
         int slot =
@@ -75,12 +76,12 @@ final class Parameters {
         return false;
     }
 
-    /// Without rules one table serves all nodes.
-    private static final class OfResource {
+    /// The tables of one resource, by slot. Without rules, one table serves all nodes.
+    private static final class CachedTables {
         final boolean dependsOnNode;
         final List<@Nullable Map<String, String>> tables = new ArrayList<>(1);
 
-        OfResource(boolean dependsOnNode) {
+        CachedTables(boolean dependsOnNode) {
             this.dependsOnNode = dependsOnNode;
         }
     }

@@ -24,6 +24,7 @@ public final class MigrationTimeout {
 
     private MigrationTimeout() {}
 
+    /// Replaces the configured timeout of a `migrate_to` or `migrate_from` if the policy calls for another one.
     static void setOn(Action action, Situation situation, Primitive resource, MoveKind.Live move) {
         Duration configured = Duration.ofMillis(configured(action));
         Duration limit =
@@ -42,6 +43,8 @@ public final class MigrationTimeout {
         for (Action action : chosen)
             if (action.is(Task.MIGRATE_FROM)) action.resource().ifPresent(arriving::add);
         for (Action action : chosen) {
+            // The stop removes a leftover of an earlier migration (`abortsMigration`), or follows a
+            // migration of this transition.
             boolean cleansUp =
                     action.abortsMigration()
                             || action.resource().filter(arriving::contains).isPresent();

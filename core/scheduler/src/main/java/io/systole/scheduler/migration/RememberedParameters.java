@@ -34,6 +34,8 @@ final class RememberedParameters {
         this.situation = situation;
         this.resource = resource;
         var activity = situation.of(resource);
+        // Only a resource that runs on one node without a failure is looked after, and only while
+        // no restart is pending.
         boolean applies =
                 (activity.change().isKept() || ChangeMonitor.isWantedFor(resource))
                         && activity.active().size() == 1
@@ -54,7 +56,9 @@ final class RememberedParameters {
                         : List.of();
     }
 
-    /// Whether a restart is pending. The host must keep the former parameters for the stop of that restart.
+    /// Whether a restart is pending. The host must keep the former parameters for the stop of that restart. The latest
+    /// non-recurring operation decides: either it had former parameters, or it was a [ChangeMonitor] that has not found the
+    /// resource running with the new ones. A monitor from [#planReminder] (`REMINDER`) is no such test.
     private boolean awaitsRestart(OperationHistory history) {
         return history.sinceStart().reversed().stream()
                 .filter(it -> !it.interval().isRecurring() && !it.isLastFailure())
@@ -74,20 +78,23 @@ final class RememberedParameters {
                 .toList();
     }
 
+    /// Whether the entry is a non-recurring operation whose parameters differ from the configured ones.
     private boolean isOutdated(HistoryEntry entry, Node node) {
         if (entry.interval().isRecurring()
                 || entry.isLastFailure()
                 || entry.task().equals(Task.NOTIFY)) return false;
         return switch (situation
                 .digests()
-                .compare(resource, node, entry, false, Optional.empty())) {
+                .compare(resource, node, entry, /* rescheduled= */ false, /* address= */ Optional.empty())) {
             case RESTART, DIFFERS -> true;
             case SAME, UNKNOWN -> false;
         };
     }
 
-    /// Plans a monitor whose only purpose is to pass the current parameters to the resource's host. The monitor is needed if a
+    /// Plans a *reminder*: a monitor that only passes the current parameters to the resource's host. It is needed if a
     /// probe on that host had an unexpected result, or if the host's history is about to be deleted.
+    ///
+    /// @param deletions the planned deletions of the resource's histories
     Optional<Action> planReminder(PlanDraft draft, List<Action> deletions) {
         for (OperationHistory history : histories) {
             Node node = history.node();

@@ -40,6 +40,7 @@ enum NotificationPhase {
         return isPost() ? task.completion() : task;
     }
 
+    /// Returns the key of this phase's action for the task, such as `db_post_notify_running_0` for a start.
     String key(Resource resource, TaskName task) {
         return keyFor(resource, operation(task));
     }

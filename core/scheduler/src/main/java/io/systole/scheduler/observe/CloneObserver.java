@@ -42,6 +42,8 @@ final class CloneObserver {
                 clone.id(), clone.childId(), flags(clone), shown, tallies(clone));
     }
 
+    /// Lists the instance individually, or adds it to the stopped, started or promoted ones. An instance of a cloned group
+    /// may run only in part.
     private void classify(Clone clone, Resource instance) {
         var running = RunningState.of(situation, instance);
         if (clone.isUnique()) {
@@ -96,6 +98,7 @@ final class CloneObserver {
         if (!promoted.isEmpty()) tallies.add(new Tally("Promoted", names(promoted)));
         if (!started.isEmpty()) tallies.add(new Tally(startedLabel(clone), names(started)));
         if (clone.isUnique()) return tallies;
+        // If fewer instances run than may, the nodes without one are shown.
         if (clone.copies().max() > promoted.size() + started.size())
             tallies.addAll(stoppedByNode(clone));
         else if (!stopped.isEmpty()) tallies.add(new Tally("Stopped", sorted(stopped)));
@@ -132,8 +135,9 @@ final class CloneObserver {
                 .toList();
     }
 
-    /// Returns the nodes where instances could run. In a symmetric cluster these are all nodes that existed when the clone was
-    /// configured, otherwise those that history mentions.
+    /// Returns the nodes that Pacemaker lists as possible for the clone. In a symmetric cluster these are all nodes, except
+    /// those of bundles and of removed connections. Otherwise they are the nodes whose scores the clone's history has
+    /// changed or, if there are none, those on which its state is known.
     private Collection<Node> possibleNodes(Clone clone) {
         var inventory = situation.inventory();
         if (inventory.options().symmetric()) {

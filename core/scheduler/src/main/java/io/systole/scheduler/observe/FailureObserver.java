@@ -71,26 +71,27 @@ final class FailureObserver {
         return latest > 0 ? Optional.of(time(latest)) : Optional.empty();
     }
 
+    /// Describes a failed operation, with the details and the wording of Pacemaker's status display.
     private static FailureSummary.Operation operation(FailedOperation failed) {
         var entry = failed.entry();
         var details = new ArrayList<FailureSummary.Detail>();
-        details.add(new FailureSummary.Detail("call", Long.toString(entry.callId()), false));
+        details.add(new FailureSummary.Detail("call", Long.toString(entry.callId()), /* quoted= */ false));
         String status =
                 ExecutionStatus.of(entry.status())
                         .map(ExecutionStatus::toString)
                         .orElse("UNKNOWN!");
-        details.add(new FailureSummary.Detail("status", status, true));
+        details.add(new FailureSummary.Detail("status", status, /* quoted= */ true));
         entry.attribute("exit-reason")
                 .filter(reason -> !reason.isEmpty())
                 .ifPresent(reason ->
-                        details.add(new FailureSummary.Detail("exitreason", reason, true)));
+                        details.add(new FailureSummary.Detail("exitreason", reason, /* quoted= */ true)));
         if (entry.lastChange() > 0)
             details.add(
-                    new FailureSummary.Detail("last-rc-change", time(entry.lastChange()), true));
+                    new FailureSummary.Detail("last-rc-change", time(entry.lastChange()), /* quoted= */ true));
         duration(entry, "queue-time")
-                .ifPresent(ms -> details.add(new FailureSummary.Detail("queued", ms, false)));
+                .ifPresent(ms -> details.add(new FailureSummary.Detail("queued", ms, /* quoted= */ false)));
         duration(entry, "exec-time")
-                .ifPresent(ms -> details.add(new FailureSummary.Detail("exec", ms, false)));
+                .ifPresent(ms -> details.add(new FailureSummary.Detail("exec", ms, /* quoted= */ false)));
         return new FailureSummary.Operation(
                 entry.key(),
                 failed.node().name().value(),

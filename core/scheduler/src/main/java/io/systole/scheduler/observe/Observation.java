@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 /// share it: the situation computes some values on first use, so the methods that need these are synchronized.
 public final class Observation {
     private final Situation situation;
+
+    /// The names for [#knows], collected on first use.
     private @Nullable Set<String> names;
 
     private Observation(Situation situation) {
@@ -209,7 +211,7 @@ public final class Observation {
     public synchronized Duration timeout(String resourceName, Task task) {
         return situation.inventory().resource(resourceName).orElse(null) instanceof Primitive it
                 ? OperationOptions.of(
-                                situation.inventory(), it, task, Interval.ONCE, Optional.empty())
+                                situation.inventory(), it, task, Interval.ONCE, /* node= */ Optional.empty())
                         .timeout()
                 : Duration.ZERO;
     }
@@ -312,7 +314,7 @@ public final class Observation {
         var inventory = situation.inventory();
         return inventory.resource(resourceName).orElse(null) instanceof Primitive vm
                         && vm.agent().isLibvirtOrXen()
-                ? GuestKind.of(vm.agent(), inventory.parameters(vm, Optional.empty()))
+                ? GuestKind.of(vm.agent(), inventory.parameters(vm, /* node= */ Optional.empty()))
                 : Optional.empty();
     }
 

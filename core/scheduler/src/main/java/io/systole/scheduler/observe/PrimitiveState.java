@@ -42,6 +42,8 @@ import java.util.Optional;
 /// @param probed      each host that is online has reported whether it runs there
 /// @param keptAfterChange it kept running when its parameters changed, and has not been started since
 /// @param missedAfterChange its host can't find it with its changed parameters
+/// @param failures    its failed operations
+/// @param failedMigrations the targets to which its live migration has failed
 /// @param migrationAttempts the value of its option `migration-attempts`
 public record PrimitiveState(
         String id,
@@ -121,16 +123,16 @@ public record PrimitiveState(
                 ResourceObserver.names(activity.active()),
                 activity.pending().map(it -> new Pending(it.task(), it.node().name())),
                 activity.failed(),
-                primitive.targetRole() == Role.STOPPED,
-                activity.managed() && !activity.blocked(),
+                /* disabled= */ primitive.targetRole() == Role.STOPPED,
+                /* managed= */ activity.managed() && !activity.blocked(),
                 activity.migratable() || primitive.metaIsTrue("allow-migrate"),
                 activity.migration(),
                 ResourceObserver.names(activity.migrations().leftovers()),
-                limit(primitive, situation),
+                /* migrationLimit= */ limit(primitive, situation),
                 activity.health().serviceWait(),
-                UncertainVmFinder.of(situation, primitive),
+                /* doubt= */ UncertainVmFinder.of(situation, primitive),
                 UncertainVmFinder.blockedMigration(situation, primitive),
-                !online.isEmpty() && activity.knownOn().containsAll(online),
+                /* probed= */ !online.isEmpty() && activity.knownOn().containsAll(online),
                 activity.change().isKept(),
                 activity.change().isMissed(),
                 List.copyOf(failures),
@@ -149,7 +151,7 @@ public record PrimitiveState(
                         primitive,
                         Task.MIGRATE_TO,
                         Interval.ONCE,
-                        Optional.of(it.source()));
+                        /* node= */ Optional.of(it.source()));
         return Optional.of(
                 situation.migrationTimeout(
                         primitive, it.source(), it.target(), options.timeout(), it.since()));

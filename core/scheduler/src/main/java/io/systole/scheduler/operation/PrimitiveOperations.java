@@ -67,8 +67,10 @@ final class PrimitiveOperations {
 
     private void plan() {
         draft.moves(resource, move);
-        // A leftover of a migration needs a stop. If that stop is marked as a clean-up, it doesn't
-        // wait for the resource's dependants.
+        // A leftover of a migration needs a stop. The first mark keeps that stop from making the
+        // start required, as in a restart. With the second mark, the stop also doesn't wait for the
+        // resource's dependants. That is right if the resource has to stay on a certain node for
+        // now (`requiredNode`), or is lost with its host.
         for (Node source : activity.migrations().leftovers()) {
             Action cleanUp = draft.obtain(resource, Task.STOP, source, Necessity.REQUIRED);
             fenceIfUnreachable(cleanUp);
@@ -83,7 +85,7 @@ final class PrimitiveOperations {
         }
         planRestart(stopNeeded || startAlreadyRequired());
         for (var change : RoleStep.from(role, nextRole))
-            step(change.step(), assigned, Necessity.REQUIRED, false);
+            step(change.step(), assigned, Necessity.REQUIRED, /* restarting= */ false);
         stopLeftoversFirst();
         RecurringMonitors.plan(planning, resource);
         if (move instanceof MoveKind.Live live)
@@ -152,13 +154,15 @@ final class PrimitiveOperations {
     /// both nodes.
     private boolean isMultiplyActive() {
         if (activity.halfDone().isPresent()) return false;
+        // A resource that needn't wait for fencing counts only on the clean nodes.
         if (resource.options().requires().needsFencing()) return activity.active().size() > 1;
         int clean = 0;
         for (Node node : activity.active()) if (planning.assignment().of(node).isClean()) clean++;
         return clean > 1;
     }
 
-    /// Whether the start is required already, because of a changed definition.
+    /// Whether an earlier stage has made the start of a running resource required, because its definition has changed. To
+    /// find out, this obtains the start, and so creates it as an optional action if it is missing.
     private boolean startAlreadyRequired() {
         boolean mayRestart =
                 !isMoving()
@@ -183,11 +187,12 @@ final class PrimitiveOperations {
     private void planRestart(boolean stopNeeded) {
         Necessity need = stopNeeded ? Necessity.REQUIRED : Necessity.OPTIONAL;
         for (var change : RoleStep.from(role, Role.STOPPED))
-            step(change.step(), current, need, true);
+            step(change.step(), current, need, /* restarting= */ true);
+        // A resource that is going down, or is blocked, does not return to its current role.
         if (role.above(nextRole) || isBlocked()) return;
         for (var change : RoleStep.from(Role.STOPPED, role)) {
             boolean required = stopNeeded || (change.leadsTo() == Role.PROMOTED && promoteNeeded());
-            step(change.step(), assigned, required ? Necessity.REQUIRED : Necessity.OPTIONAL, true);
+            step(change.step(), assigned, required ? Necessity.REQUIRED : Necessity.OPTIONAL, /* restarting= */ true);
         }
     }
 
@@ -248,6 +253,7 @@ final class PrimitiveOperations {
                 && resource.targetRole() == Role.STOPPED) start.setRunnable(false);
     }
 
+    /// Plans a promotion. If the start on the node can't run, no promotion is added, and those that exist can't run either.
     private void promote(Optional<Node> node, Necessity need, boolean restarting) {
         boolean impossible =
                 node.map(n ->
@@ -283,6 +289,6 @@ final class PrimitiveOperations {
         if (condition.online() || condition.unclean() || node.isGuest()) return;
         if (!planning.assignment().isManaged(stop.resource().orElseThrow())) return;
         planning.markLost(
-                List.of(new FencingWanted(node, FencingReason.OfNode.STOP_IMPOSSIBLE, false)));
+                List.of(new FencingWanted(node, FencingReason.OfNode.STOP_IMPOSSIBLE, /* considerPriorityDelay= */ false)));
     }
 }

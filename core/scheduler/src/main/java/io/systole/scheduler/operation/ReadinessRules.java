@@ -14,11 +14,11 @@ import java.util.Optional;
 
 /// Decides whether an operation can run: its node must be available and, if it needs quorum, `no-quorum-policy` must allow it.
 public final class ReadinessRules implements Readiness {
-    private static final Verdict IMPOSSIBLE = new Verdict.Blocked(Optional.empty());
-    private static final Verdict READY = new Verdict.Ready(false);
+    private static final Verdict IMPOSSIBLE = new Verdict.Blocked(/* reason= */ Optional.empty());
+    private static final Verdict READY = new Verdict.Ready(/* forgetReason= */ false);
 
     /// Also erases the action's reason, as Pacemaker does for actions that need no quorum.
-    private static final Verdict READY_WITHOUT_REASON = new Verdict.Ready(true);
+    private static final Verdict READY_WITHOUT_REASON = new Verdict.Ready(/* forgetReason= */ true);
 
     private final Situation situation;
     private final Assignment assignment;
@@ -37,6 +37,7 @@ public final class ReadinessRules implements Readiness {
         boolean reachable =
                 condition.online() || (node.isGuest() && !condition.contact().needsReset());
         if (!action.mayRunOnDc() && (!reachable || condition.pending())) return IMPOSSIBLE;
+        // The action needs neither quorum nor fencing.
         if (action.prerequisite() == Action.Prerequisite.NOTHING) {
             // A guest node can't be fenced if its host is down and can't be fenced either.
             boolean lostGuest = node.isGuest() && !situation.canFence(node);
@@ -64,8 +65,9 @@ public final class ReadinessRules implements Readiness {
                 : NoQuorum.IGNORE;
     }
 
-    /// With `no-quorum-policy=freeze`, an active resource may continue, but gets no higher role. A resource that can't
-    /// be stopped because its node is offline counts as active.
+    /// Whether `no-quorum-policy=freeze` allows the resource's action: the resource must be active, and must get no higher
+    /// role. A resource on an offline node can't be stopped, and so counts as active. The exception is a managed resource
+    /// on a guest node that is offline but not unclean.
     private boolean mayContinue(Resource resource) {
         boolean active = false;
         for (Node node : situation.of(resource).active()) {

@@ -15,6 +15,8 @@ import java.util.Optional;
 public final class RemovedFailCounts {
     private RemovedFailCounts() {}
 
+    /// Plans the clearing on each online node, before the stop of the resource. As in Pacemaker, nothing is cleared if the
+    /// cluster is set not to stop removed resources.
     public static void clear(Planning planning) {
         var situation = planning.situation();
         var assignment = planning.assignment();
@@ -25,7 +27,7 @@ public final class RemovedFailCounts {
                 if (!assignment.of(node).online() || situation.ownFailCount(primitive, node) == 0)
                     continue;
                 Action clear =
-                        RecoveryActions.clearFailures(planning, primitive, node, Optional.empty());
+                        RecoveryActions.clearFailures(planning, primitive, node, /* afterFencingOf= */ Optional.empty());
                 planning.draft().order(side(clear), side(primitive, Task.STOP), OrderFlag.PLAIN);
             }
         }

@@ -23,6 +23,10 @@ import java.util.Set;
 
 /// Makes actions wait for probes. Example: it is unknown whether `db` runs. Then each action that is ordered after the stop of
 /// `db` waits for the probes of `db`.
+///
+/// The rules are Pacemaker's, except for [#afterProbesOfItsNode]. A probe is a non-recurring `MONITOR`. Of the flags,
+/// `PLAIN` only sets a sequence, `GATE` also blocks the later action if the earlier one can't run, and `PULLS_THEN` makes
+/// the later action required if the earlier one is.
 final class ProbeOrders {
     private final PlanDraft draft;
     private final Situation situation;
@@ -69,7 +73,11 @@ final class ProbeOrders {
         }
     }
 
-    /// A probe that can't run prevents starts of inactive instances of the same clone.
+    /// Blocks the starts of a clone's inactive instances if a probe of one of its instances can't run. The same holds for a
+    /// bundle.
+    ///
+    /// @param then the action that `relation` orders after the probe. The rule applies only if that is the start of the
+    ///     clone itself, and if the relation does not block it already
     private void preventStarts(Action probe, Relation relation, Action then) {
         Resource top = probe.resource().orElseThrow().topIncludingBundle();
         boolean isOwnCloneStart =
@@ -93,6 +101,9 @@ final class ProbeOrders {
     }
 
     /// Delays the stop of each resource that would restart because the probed resource starts, until the probe has finished.
+    /// It follows the orders from `then` to all actions that `then` would make required.
+    ///
+    /// @param seen the actions that were visited already
     private void delayRestarts(Action probe, Action then, Set<Action> seen) {
         if (!seen.add(then)) return;
         Resource resource = then.resource().orElse(null);
@@ -138,18 +149,19 @@ final class ProbeOrders {
         var then = order.then().resource();
         if (first.isEmpty() || first.equals(then)) return;
         if (!(first.get() instanceof Primitive resource)) return;
-        boolean intoLauncher =
+        // The stop of the resource's own VM or container does not wait for its probes.
+        boolean precedesLauncherStop =
                 resource.launcher().isPresent()
                         && then.filter(resource.launcher().get()::equals).isPresent()
                         && order.then().task().equals(Task.STOP);
-        if (intoLauncher) return;
+        if (precedesLauncherStop) return;
         var probes = draft.all(resource, Task.MONITOR);
         if (probes.isEmpty()) return;
         var thens = relations.matching(order.then());
         var flags = flagsFor(order.flags());
         for (Action probe : probes) {
-            for (Action waits : thens)
-                if (!isExempt(probe, waits)) draft.relate(probe, waits, flags);
+            for (Action waiting : thens)
+                if (!isExempt(probe, waiting)) draft.relate(probe, waiting, flags);
         }
     }
 
@@ -167,10 +179,10 @@ final class ProbeOrders {
 
     /// Whether the action needn't wait for the probe. A node is unfenced before it is probed, and the shutdown of one node
     /// does not depend on probes on another.
-    private static boolean isExempt(Action probe, Action waits) {
-        boolean sameNode = probe.node().isPresent() && probe.node().equals(waits.node());
-        boolean unfencing = waits.isUnfencing() && sameNode;
-        boolean othersShutdown = waits.is(Task.SHUTDOWN) && !sameNode;
+    private static boolean isExempt(Action probe, Action waiting) {
+        boolean sameNode = probe.node().isPresent() && probe.node().equals(waiting.node());
+        boolean unfencing = waiting.isUnfencing() && sameNode;
+        boolean othersShutdown = waiting.is(Task.SHUTDOWN) && !sameNode;
         return unfencing || othersShutdown;
     }
 }

@@ -27,6 +27,8 @@ public record MigrationTargetOrders(PlanDraft draft, Assignment assignment) {
         var migrateTo = draft.newest(resource, Task.MIGRATE_TO, from);
         var start = draft.newest(resource, Task.START, to);
         if (migrateTo.isEmpty() || start.isEmpty()) return;
+        // Copies these two kinds of orders from the start to `migrate_to`. With `GATE`, the
+        // migration is impossible if the other resource can't leave the target.
         for (Relation relation : List.copyOf(start.get().before())) {
             if (unfencesTarget(relation, to))
                 draft.relate(relation.other(), migrateTo.get(), OrderFlag.PLAIN);

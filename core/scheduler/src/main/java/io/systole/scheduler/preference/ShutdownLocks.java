@@ -43,6 +43,8 @@ final class ShutdownLocks {
         return new Outcome(locks.held, locks.obsolete);
     }
 
+    /// Enforces the recorded lock of the resource, or a new one if its node is shutting down. As in Pacemaker, fence
+    /// devices and connections are never locked.
     private void consider(Primitive primitive) {
         if (primitive.isFenceDevice() || primitive.isConnection()) return;
         var activity = builder.situation().of(primitive);

@@ -16,6 +16,9 @@ import java.util.Optional;
 ///
 /// The monitors are added when the rest of the plan is final, and wait for none of its actions. So no other resource can delay
 /// the confirmation of a failure. The resource's other actions on that host wait for the monitors.
+///
+/// An unconfirmed failure is *open* while its monitors are to be repeated, and *refuted* once they have all succeeded. At
+/// later stages the monitors are started again only to record a new note in their step numbers.
 public final class MonitorRetries {
 
     /// Time for a guest to come back from a reboot, or for its hypervisor's daemon from a restart.
@@ -23,6 +26,7 @@ public final class MonitorRetries {
 
     private MonitorRetries() {}
 
+    /// Plans the steps for all unconfirmed failures, except on remote and guest nodes that are about to be reset.
     public static void plan(Planning planning) {
         for (UnconfirmedFailure failure : planning.situation().unconfirmedFailures())
             if (failure.needsSteps()
@@ -32,7 +36,7 @@ public final class MonitorRetries {
 
     private static void plan(Planning planning, UnconfirmedFailure failure) {
         PlanDraft draft = planning.draft();
-        List<Action> later =
+        List<Action> otherActions =
                 draft.actionsOf(failure.resource()).stream()
                         .filter(it ->
                                 it.node().equals(Optional.of(failure.node()))
@@ -46,12 +50,12 @@ public final class MonitorRetries {
                             failure.resource(), Task.MONITOR, wanted.interval(), failure.node());
             monitor.setMeta(MonitorRetry.META, Integer.toString(wanted.note().code()));
             monitor.setMeta("op_target_rc", Integer.toString(wanted.expectedExitCode()));
-            // While the failure is in the history, only a later success refutes it. So a monitor
-            // returns to its `interval-origin` only afterwards. Until then it runs at once, or
-            // after the pause if it repeats the failed check.
-            boolean isOver =
+            // A monitor with `interval-origin` would wait for its next scheduled time. While the
+            // failure is in the history, only a later success refutes it, so the monitor must not
+            // wait: it runs at once, or after the pause if it repeats the failed check.
+            boolean leavesNoFailure =
                     !failure.isOpen() && (clearing.isPresent() || failure.failures().isEmpty());
-            if (!isOver || !monitor.meta().containsKey("interval-origin")) {
+            if (!leavesNoFailure || !monitor.meta().containsKey("interval-origin")) {
                 monitor.setMeta(
                         "start-delay", Long.toString(failure.isOpen() ? PAUSE.toMillis() : 0));
                 // After an unexpected result the monitor would stay recorded as pending.
@@ -62,7 +66,7 @@ public final class MonitorRetries {
             if (failure.isOpen()) monitor.setMeta("on-fail", "ignore");
             // Clear first: if a new failure is cleared by accident, the monitor reports it again.
             clearing.ifPresent(it -> draft.relate(it, monitor, OrderFlag.PLAIN));
-            for (Action action : later) draft.relate(monitor, action, OrderFlag.PLAIN);
+            for (Action action : otherActions) draft.relate(monitor, action, OrderFlag.PLAIN);
         }
     }
 
@@ -79,6 +83,7 @@ public final class MonitorRetries {
                                 Task.CLEAR_FAILCOUNT,
                                 failure.node(),
                                 Necessity.REQUIRED);
+        // The controller does not wait for a result of this step.
         clear.setMeta("op_no_wait", "true");
         return Optional.of(clear);
     }

@@ -38,7 +38,7 @@ public record OperationHistory(
             Set<HistoryEntry> rescheduled) {
         int stop = -1;
         int start = -1;
-        int implied = -1;
+        int lastRoleChange = -1;
         int seenRunning = -1;
         for (int i = 0; i < entries.size(); i++) {
             var entry = entries.get(i);
@@ -47,7 +47,7 @@ public record OperationHistory(
                     if (entry.status() == ExecutionStatus.DONE.code()) stop = i;
                 }
                 case Task.START, Task.MIGRATE_FROM -> start = i;
-                case Task.PROMOTE, Task.DEMOTE -> implied = i;
+                case Task.PROMOTE, Task.DEMOTE -> lastRoleChange = i;
                 case Task.MONITOR -> {
                     boolean runs =
                             entry.exitCode() == ExitCode.OK
@@ -61,7 +61,7 @@ public record OperationHistory(
                 default -> {}
             }
         }
-        if (start == -1) start = implied != -1 ? implied : seenRunning;
+        if (start == -1) start = lastRoleChange != -1 ? lastRoleChange : seenRunning;
         return new OperationHistory(
                 resource,
                 node,

@@ -14,6 +14,8 @@ public sealed interface RecoveryNeed {
     Node node();
 
     /// The node is to be fenced. The action stays optional until the fencing is planned.
+    ///
+    /// @param considerPriorityDelay whether `priority-fencing-delay` may apply to this fencing
     record FencingWanted(Node node, FencingReason reason, boolean considerPriorityDelay)
             implements RecoveryNeed {}
 

@@ -98,6 +98,7 @@ public interface Situation {
     /// Returns the recorded failures that can be evaluated only after containers have been placed.
     List<DeferredFailure> deferredFailures();
 
+    /// Returns the calculator of parameter digests, by which changed parameters are detected.
     OperationDigests digests();
 
     /// Returns the states of tickets by id.
@@ -124,7 +125,7 @@ public interface Situation {
         Duration timeout = TransferTimeout.of(policy, vm, configured, failures);
         return policy.has(Behavior.GROW_MIGRATION_TIMEOUT) && of(source).shuttingDown()
                 ? ShutdownDeadline.of(source, inventory().options())
-                        .limit(timeout, begin, failures > 0)
+                        .limit(timeout, begin, /* isRetry= */ failures > 0)
                 : timeout;
     }
 

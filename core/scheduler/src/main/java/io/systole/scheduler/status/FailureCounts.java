@@ -32,7 +32,7 @@ final class FailureCounts {
         static final Count NONE = new Count(0, 0);
     }
 
-    /// A node's attributes about failures. Most nodes have none.
+    /// A node's fail counts and times of last failures, by the attribute's name without its prefix. Most nodes have none.
     private record Attributes(Map<String, String> counts, Map<String, String> times) {}
 
     private final SituationBuilder builder;
@@ -45,7 +45,8 @@ final class FailureCounts {
         this.status = status;
     }
 
-    /// Leaves the unconfirmed failure out of the counts.
+    /// Leaves an unconfirmed failure out of the counts. Pacemaker has counted it already, so the counts of the monitors are
+    /// replaced by the values that they would have without it.
     void discount(UnconfirmedFailure unconfirmed) {
         unconfirmed
                 .realFailCounts()
@@ -75,6 +76,7 @@ final class FailureCounts {
         }
         if (failures.points() == 0) return Count.NONE;
         if (failures.points() > 0 && timeout(resource) > 0 && blocks(resource, node, judged)) {
+            // `ONCE` is the interval zero: the failures never expire.
             builder.of(resource).failureTimeout = Interval.ONCE;
         }
         return new Count(failures.points(), lastFailure(known.times, pattern));
@@ -101,7 +103,7 @@ final class FailureCounts {
     /// Returns the count of unexpired failures, including those of the resources it contains. The sum is not capped at INFINITY
     /// (a quirk of Pacemaker).
     Count withLaunched(Primitive resource, Node node) {
-        var own = effective(resource, node, Optional.empty());
+        var own = effective(resource, node, /* judged= */ Optional.empty());
         if (resource.isBundled()) return own;
         int failures = own.failures;
         long last = own.lastFailure;
@@ -153,7 +155,8 @@ final class FailureCounts {
         return found;
     }
 
-    /// The name becomes part of the expression without quoting, so a dot matches any character (a quirk of Pacemaker).
+    /// Returns the pattern for the resource's keys in [Attributes]. The instances of an anonymous clone share their counts.
+    /// The name is not quoted, so a dot in it matches any character (a quirk of Pacemaker).
     private Pattern pattern(Primitive resource) {
         String name = builder.of(resource).name();
         String instances = "";
@@ -186,6 +189,8 @@ final class FailureCounts {
         return false;
     }
 
+    /// Whether the entry is a failure of the configured operation: the last failure of the resource, or a result with an
+    /// unexpected exit code.
     private static boolean isFailureOf(
             OperationDefinition operation, HistoryEntry entry, String name) {
         if (!operation.attribute("name", "").equalsIgnoreCase(entry.task().toString()))

@@ -31,10 +31,11 @@ final class FailureExpiry {
 
     /// Whether the entry's failure no longer counts. Also requests that the fail count is cleared if necessary.
     boolean hasExpired(Primitive resource, NodeConditionBuilder node, HistoryEntry entry) {
+        // Neither a missing agent nor a migration with `on-fail=block` ever expires.
         if (entry.status() == ExecutionStatus.NOT_INSTALLED.code()) return false;
         if (counts.isBlockingMigration(resource, node.node, entry)) return false;
         boolean expired = false;
-        int unexpired = 0;
+        int unexpiredFailures = 0;
         var judged = Optional.of(entry);
         long timeout = counts.timeout(resource);
         boolean reconnects = resource.options().reconnectInterval().isPresent();
@@ -44,9 +45,10 @@ final class FailureExpiry {
             boolean old = now >= entry.lastChange() + timeout;
             if (old && !(reconnects && awaitsFencing(resource, entry))) expired = true;
             var count = counts.effective(resource, node.node, judged);
-            unexpired = count.failures();
+            unexpiredFailures = count.failures();
+            // Have the scheduler run again just after the fail count expires.
             long endOfCount = count.lastFailure() + timeout + 1;
-            if (unexpired > 0 && now < endOfCount)
+            if (unexpiredFailures > 0 && now < endOfCount)
                 builder.inventoryBuilder.changes().at(Instant.ofEpochSecond(endOfCount));
         }
 
@@ -54,7 +56,7 @@ final class FailureExpiry {
         // The fail count expires as a whole, after its latest failure. Until then an old entry
         // still counts.
         if (expired && counts.raw(resource, node.node, judged).failures() > 0) {
-            if (unexpired == 0) reasonToClear = Optional.of("it expired");
+            if (unexpiredFailures == 0) reasonToClear = Optional.of("it expired");
             else expired = false;
         } else if (expired && entry.isLastFailure() && reconnects) {
             reasonToClear = Optional.of("reconnect interval is set");
@@ -76,7 +78,8 @@ final class FailureExpiry {
 
     /// Whether the entry is a failed start or monitor, and the resource's parameters have changed since.
     private boolean isCauseChanged(Primitive resource, Node node, HistoryEntry entry) {
-        // The digest of an arrival monitor includes its level, so it never matches.
+        // An arrival monitor is the check after a migration. Its digest includes its check level,
+        // so it never matches, and the failure would be cleared at once.
         if (!entry.isLastFailure() || isAlertOnlyArrivalMonitor(resource, entry)) return false;
         if (!entry.task().equals(Task.START) && !entry.task().equals(Task.MONITOR)) return false;
         // The parameters of a bundle's connection may include the address of its container's host,
@@ -86,7 +89,7 @@ final class FailureExpiry {
             builder.deferredFailures.add(new DeferredFailure(resource, node, entry));
             return false;
         }
-        return switch (digests.compare(resource, node, entry, false, Optional.empty())) {
+        return switch (digests.compare(resource, node, entry, /* rescheduled= */ false, /* address= */ Optional.empty())) {
             case DIFFERS, RESTART -> true;
             case SAME, UNKNOWN -> false;
         };
@@ -97,6 +100,8 @@ final class FailureExpiry {
                 && ArrivalMonitor.answerOf(resource) == ArrivalMonitor.Answer.ALERT;
     }
 
+    /// Requests that the fail count is cleared. For a connection with `reconnect_interval` this waits for the fencing of
+    /// its remote node.
     private void clear(Primitive resource, Node node, String reason) {
         boolean afterFencing =
                 resource.options().reconnectInterval().isPresent()

@@ -53,7 +53,7 @@ final class FailureHandling {
         OnFail strategy = node.unclean ? OnFail.IGNORE : found;
         apply(strategy, resource, activity, node, active, failedAt);
         // After its connection has failed, a remote node is fenced even if the connection can be
-        // reopened. See `fenceLost`.
+        // reopened. Marking the node as seen keeps the fencing from being revoked; see `fenceLost`.
         if (activity.failed && resource.isConnection()) {
             resource.remoteNode()
                     .map(builder::of)
@@ -61,7 +61,7 @@ final class FailureHandling {
                     .ifPresent(it -> it.seen = true);
         }
         if (active) {
-            recorder.add(resource, node, found != OnFail.IGNORE);
+            recorder.add(resource, node, /* failed= */ found != OnFail.IGNORE);
             switch (strategy) {
                 case IGNORE -> {}
                 case DEMOTE, BLOCK -> activity.failed = true;
@@ -69,8 +69,8 @@ final class FailureHandling {
                         activity.failToStop();
             }
         } else if (activity.historyId.filter(id -> id.contains(":")).isPresent()) {
-            // The clone instance does not run here, so it is free to take another node's history,
-            // and must not keep this node's name for it.
+            // A history id with a colon names a clone instance. The instance does not run here, so
+            // it is free to take another node's history, and must forget this id.
             resolver.forget(resource);
         } else {
             builder.recoveryNeeds.add(new RecoveryNeed.StopsNotNeeded(resource, node.node));
@@ -101,8 +101,9 @@ final class FailureHandling {
     /// another host.
     private void fenceLost(
             Primitive resource, ActivityBuilder activity, NodeConditionBuilder node) {
+        // A guest node that is only disconnected, and counts as alive, is not fenced.
         if (guests.isAlive(node.node)) return;
-        FencingReason reason = new FencingReason.Active(resource, false);
+        FencingReason reason = new FencingReason.Active(resource, /* mayReconnect= */ false);
         if (node.node.isGuest()) {
             activity.failToStop();
             requests.fencing().request(node.node, reason);
@@ -115,7 +116,7 @@ final class FailureHandling {
                                     .isPresent();
             if (mayComeBack) {
                 node.seen = false;
-                reason = new FencingReason.Active(resource, true);
+                reason = new FencingReason.Active(resource, /* mayReconnect= */ true);
             }
             requests.fencing().request(node.node, reason);
         }
@@ -155,6 +156,8 @@ final class FailureHandling {
         }
     }
 
+    /// Recovers a resource by stopping its launcher, the VM or container in which it runs. A resource without a launcher is
+    /// stopped itself.
     private void restartContainer(
             Primitive resource,
             ActivityBuilder activity,

@@ -41,7 +41,11 @@ import java.util.Optional;
 final class MigrationStates {
     static final MigrationStatus NO_MIGRATION =
             new MigrationStatus(
-                    new MigrationState.None(), List.of(), false, List.of(), Optional.empty());
+                    new MigrationState.None(),
+                    /* leftovers= */ List.of(),
+                    /* decidesNode= */ false,
+                    /* failedTargets= */ List.of(),
+                    /* uncheckedOn= */ Optional.empty());
 
     private final SituationBuilder builder;
     private final OperationHistories status;
@@ -62,15 +66,15 @@ final class MigrationStates {
     boolean isBeingSearched(Primitive resource) {
         return evidence.outcome(resource)
                 .map(MigrationStates::stateOf)
-                .filter(this::isOpen)
+                .filter(this::isStillInDoubt)
                 .isPresent();
     }
 
     /// Returns the status for a resource inside a VM that is in doubt.
     static MigrationStatus waitingOn(Node node, MigrationStatus own) {
-        var state = new MigrationState.Uncertain(node, List.of());
+        var state = new MigrationState.Uncertain(node, /* toProbe= */ List.of());
         return new MigrationStatus(
-                state, own.leftovers(), true, own.failedTargets(), own.uncheckedOn());
+                state, own.leftovers(), /* decidesNode= */ true, own.failedTargets(), own.uncheckedOn());
     }
 
     /// Derives the resource's status. Also corrects the resource's [ActivityBuilder], such as where it counts as active.
@@ -81,13 +85,14 @@ final class MigrationStates {
         var toProbe = new LinkedHashSet<>(known.state().toProbe());
         toProbe.addAll(stray.toProbe());
         var state = new MigrationState.Stray(stray.host(), stray.reports(), List.copyOf(toProbe));
-        return status(builder.of(resource), state, true, known.failedTargets());
+        return status(builder.of(resource), state, /* decidesNode= */ true, known.failedTargets());
     }
 
+    /// Derives the status without regard to stray guests. Under the policy `pacemaker` only the recorded state counts.
     private MigrationStatus fromHistories(Primitive resource) {
         var activity = builder.of(resource);
         if (!builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
-            return status(activity, recorded(resource, 0), false, List.of());
+            return status(activity, recorded(resource, /* failures= */ 0), /* decidesNode= */ false, /* failedTargets= */ List.of());
         Optional<MigrationState> doubt = applyEvidence(resource);
         List<AvoidedTarget> failedTargets =
                 resource.isMigratable() && !activity.active.isEmpty()
@@ -97,8 +102,9 @@ final class MigrationStates {
         if (hidden.isPresent()) {
             // A stop anywhere else might hit the arriving guest.
             activity.leftovers.clear();
-            return status(activity, hidden.get(), true, failedTargets);
+            return status(activity, hidden.get(), /* decidesNode= */ true, failedTargets);
         }
+        // Count only the failures to targets whose backoff is not over yet.
         int failures = 0;
         for (AvoidedTarget target : failedTargets)
             if (!target.isOver()) failures += target.failures();
@@ -110,7 +116,7 @@ final class MigrationStates {
                         && !(doubt.orElse(null) instanceof MigrationState.Unseen);
         if (isManaged && mustStop) doubt.ifPresent(it -> stopOnPossibleNodes(activity, it));
         if (!isManaged || mustStop)
-            return status(activity, recorded(resource, failures), false, failedTargets);
+            return status(activity, recorded(resource, failures), /* decidesNode= */ false, failedTargets);
 
         MigrationState state = doubt.or(() -> afterLoss(resource)).orElse(null);
         if (state instanceof MigrationState.Uncertain it)
@@ -119,16 +125,19 @@ final class MigrationStates {
                             it.likely(), it.toProbe(), arriving(activity.name()));
         if (state == null) state = recorded(resource, failures);
         if (state.isInDoubt() || activity.failed)
-            return status(activity, state, state.isInDoubt(), failedTargets);
+            return status(activity, state, /* decidesNode= */ state.isInDoubt(), failedTargets);
         if (givesWayToShutdown(activity, state, failedTargets)) {
             activity.migratable = false;
-            return status(activity, state, false, List.of());
+            return status(activity, state, /* decidesNode= */ false, /* failedTargets= */ List.of());
         }
+        // A migration binds the resource to a node only if that node is online and will not be
+        // fenced.
         boolean decidesNode =
                 state.node().map(builder::of).filter(it -> it.isClean() && !it.pending).isPresent();
         return status(activity, state, decidesNode, failedTargets);
     }
 
+    /// @param decidesNode whether the resource must be on the state's node for now, whatever its scores are
     private static MigrationStatus status(
             ActivityBuilder activity,
             MigrationState state,
@@ -154,19 +163,21 @@ final class MigrationStates {
 
         var outcome = evidence.outcome(resource);
         outcome.ifPresent(it -> adopt(activity, it));
-        var open = outcome.filter(it -> isOpen(stateOf(it)) && suspectCopy(it).isEmpty());
+        // The doubt ends if a stop of the target's suspect domain takes the place of the probes.
+        var unresolved = outcome.filter(it -> isStillInDoubt(stateOf(it)) && suspectCopy(it).isEmpty());
         if (resource.isUnique())
-            open.flatMap(MigrationConclusion::likelyNode)
+            unresolved.flatMap(MigrationConclusion::likelyNode)
                     .ifPresent(node -> assumeActive(resource, node));
         if (resource.options().unmanaged()) {
             // Nothing will finish its migration. Probes show how far that has come.
-            open.ifPresent(it -> it.toProbe().forEach(activity.knownOn::remove));
+            unresolved.ifPresent(it -> it.toProbe().forEach(activity.knownOn::remove));
             activity.halfDone.ifPresent(
                     it -> List.of(it.source(), it.target()).forEach(activity.knownOn::remove));
         }
-        return open.map(MigrationStates::stateOf);
+        return unresolved.map(MigrationStates::stateOf);
     }
 
+    /// Returns the state for the kind of evidence that the conclusion still lacks, its *gap*.
     private static MigrationState stateOf(MigrationConclusion conclusion) {
         List<Node> toProbe = conclusion.toProbe();
         Optional<MigrationAttempt> attempt = conclusion.attempt();
@@ -195,7 +206,7 @@ final class MigrationStates {
     }
 
     /// Whether the doubt still counts: at least one node on which the resource may run is online and will not be fenced.
-    private boolean isOpen(MigrationState state) {
+    private boolean isStillInDoubt(MigrationState state) {
         return state instanceof MigrationState.Unseen unseen
                 ? isClean(unseen.target())
                 : state.possibleNodes().stream().anyMatch(this::isClean);
@@ -231,10 +242,11 @@ final class MigrationStates {
         Node remaining = sourceIsLost ? attempt.target() : attempt.source();
         var runs = evidence.runsOn(resource, remaining, attempt);
         activity.halfDone = Optional.empty();
+        // Without a report, the resource is assumed to run on the remaining end.
         activity.active.remove(runs.orElse(true) ? lost : remaining);
         return runs.isPresent()
                 ? Optional.empty()
-                : Optional.of(new MigrationState.Uncertain(remaining, List.of(remaining)));
+                : Optional.of(new MigrationState.Uncertain(remaining, /* toProbe= */ List.of(remaining)));
     }
 
     /// Records the resource as running on a host that has no history of it.
@@ -242,7 +254,7 @@ final class MigrationStates {
         var activity = builder.of(resource);
         if (activity.active.contains(node)) return;
         activity.role = activity.activeRole();
-        new ActivityRecorder(builder).add(resource, builder.of(node), false);
+        new ActivityRecorder(builder).add(resource, builder.of(node), /* failed= */ false);
     }
 
     /// Requests a stop on every node where the resource may run. The resource must stop anyway, so no node needs to be probed.
@@ -258,10 +270,11 @@ final class MigrationStates {
     private boolean givesWayToShutdown(
             ActivityBuilder activity, MigrationState state, List<AvoidedTarget> failedTargets) {
         boolean isGivenUp = state instanceof MigrationState.GivenUp;
-        boolean isIdle = state.node().isEmpty() && activity.active.size() == 1;
+        boolean isNotMigrating = state.node().isEmpty() && activity.active.size() == 1;
         Node host = activity.active.getFirst();
-        if (!(isGivenUp || isIdle) || !builder.of(host).shuttingDown) return false;
+        if (!(isGivenUp || isNotMigrating) || !builder.of(host).shuttingDown) return false;
         if (isGivenUp) return true;
+        // The deadline matters only if a migration has failed, and none has succeeded since.
         if (failedTargets.stream().allMatch(AvoidedTarget::hasMigratedSince)) return false;
         Instant lastRetry =
                 ShutdownDeadline.of(host, builder.inventoryBuilder.options()).lastRetry();
@@ -288,7 +301,7 @@ final class MigrationStates {
         if (copying.isPresent()) return copying.get();
         if (!activity.leftovers.isEmpty())
             return new MigrationState.Arrived(
-                    host, activity.leftovers, involves(activity.name(), activity.leftovers));
+                    host, activity.leftovers, /* hasMigrated= */ involves(activity.name(), activity.leftovers));
         return failures > 0 && failures >= MigrationOptions.of(resource).attempts()
                 ? new MigrationState.GivenUp(host)
                 : arriving(activity.name())
@@ -332,6 +345,7 @@ final class MigrationStates {
                 .toList();
     }
 
+    /// Returns a state if a `migrate_from` of the resource is pending.
     private Optional<MigrationState.ArrivingUnprobed> arriving(String name) {
         for (var attempt : status.migrations(name))
             if (attempt.isDeparture()
@@ -342,6 +356,7 @@ final class MigrationStates {
         return Optional.empty();
     }
 
+    /// Returns a state if a `migrate_to` of the resource is pending on `source`.
     private Optional<MigrationState> copying(String name, Node source) {
         for (var attempt : status.migrations(name)) {
             boolean isUnderWay =

@@ -22,7 +22,8 @@ import java.util.Optional;
 ///
 /// A [Copy] is one resource on one node. In the methods below, `user` is a copy of the dependant, `need` one of its
 /// [Requirement]s, and `used` are all copies of the resources that could meet it. A copy's `up` step is its start and its
-/// `down` step its stop; with the argument `true` they are its promotion and demotion.
+/// `down` step its stop; with `promoted` they are its promotion and demotion. `need.promoted()` says that the used copies
+/// must be promoted, and `need.whenPromoted()` that the user needs them only while it is promoted itself.
 public final class PlanVerifier {
     private final Situation situation;
     private final Constraints constraints;
@@ -42,7 +43,7 @@ public final class PlanVerifier {
         this.recoveries =
                 copies.all().stream()
                         .filter(it -> situation.of(it.resource).failed())
-                        .flatMap(it -> it.down(false).or(() -> it.down(true)).stream())
+                        .flatMap(it -> it.down(/* promoted= */ false).or(() -> it.down(/* promoted= */ true)).stream())
                         .toList();
     }
 
@@ -116,7 +117,7 @@ public final class PlanVerifier {
         return node.isClean() || (node.online() && user.departure().isPresent());
     }
 
-    private boolean isUntouchable(Copy user) {
+    private boolean isUnmanagedOrBlocked(Copy user) {
         var activity = situation.of(user.resource);
         return !activity.managed() || activity.blocked();
     }
@@ -131,27 +132,33 @@ public final class PlanVerifier {
     /// step has to wait for a user only if the user is on the same node, and the cluster may stop the user.
     private boolean isStillNeeded(
             Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
-        Optional<Step> end = user.down(need.whenPromoted());
-        if (order.precedes(end, down)) return false;
+        Optional<Step> userStop = user.down(need.whenPromoted());
+        if (order.precedes(userStop, down)) return false;
         // The user is still on the same node when the step runs.
         boolean sharesNode = copy.node == user.node && !order.precedes(user.departure(), down);
         boolean isForced =
                 isForRecovery(down)
                         || (situation.of(copy.node).shuttingDown()
-                                && (!sharesNode || isUntouchable(user)));
-        if ((isForced || situation.of(user.node).shuttingDown()) && isUntouchable(user))
+                                && (!sharesNode || isUnmanagedOrBlocked(user)));
+        // A user that the cluster may not stop would hold up the recovery or shutdown forever.
+        if ((isForced || situation.of(user.node).shuttingDown()) && isUnmanagedOrBlocked(user))
             return false;
         // The step is avoidable if nothing forces it, and the plan does not stop the user anyway.
-        boolean isAvoidable = end.isEmpty() && !isForced;
+        boolean isAvoidable = userStop.isEmpty() && !isForced;
         return switch (need.kind()) {
+            // The user needed the copy only for its start.
             case TO_START -> false;
+            // The user needs the copy on its own node or, if it has none there, any copy.
             case TO_RUN ->
                     sharesNode
                             ? !areReady(beside(user, used), need, down)
                             : isAvoidable
                                     && !usesOnlyLocalCopy(user, need, used)
                                     && !areReady(used, need, down);
+            // The user needs a minimum number of copies, on any nodes.
             case ENOUGH -> isAvoidable && !areReady(used, need, down);
+            // A colocation needs a copy on the same node, but sets no order, so it allows a restart
+            // of the copy.
             case BESIDE ->
                     sharesNode
                             && isAvoidable
@@ -166,6 +173,7 @@ public final class PlanVerifier {
                 && (user.departure().isEmpty() || arrivesBesideLastingCopy(user, need, used));
     }
 
+    /// Whether the user migrates to a node on which a used copy comes up before the arrival, and stays up.
     private boolean arrivesBesideLastingCopy(Copy user, Requirement need, List<Copy> used) {
         return copies.of(Requirements.idOf(user.resource)).stream()
                 .filter(it -> it.resource == user.resource && it.arrival().isPresent())
@@ -209,7 +217,8 @@ public final class PlanVerifier {
         if (isMissing) notReady(step, user, need);
     }
 
-    /// Whether the copy on the user's node may be still starting.
+    /// Whether a used copy on the user's node may still be starting when the step runs. The user needs that local copy, so
+    /// copies on other nodes don't help.
     private boolean comesLate(Copy user, Requirement need, List<Copy> used, Step step) {
         return need.kind() == Kind.TO_RUN
                 && !areReady(beside(user, used), need, step)
@@ -228,6 +237,7 @@ public final class PlanVerifier {
                         need.constraint()));
     }
 
+    /// Returns the used copies on the user's node.
     private static List<Copy> beside(Copy user, List<Copy> used) {
         return used.stream().filter(it -> it.node == user.node).toList();
     }
@@ -250,24 +260,24 @@ public final class PlanVerifier {
 
     /// Reports a start from an outdated definition.
     private void verifyDefinitionIsCurrent(Copy copy) {
-        boolean isUnderWay = copy.isUp(false) && copy.down(false).isEmpty();
+        boolean isUnderWay = copy.isUp(/* promoted= */ false) && copy.down(/* promoted= */ false).isEmpty();
         if (!isUnderWay && situation.of(copy.resource).unfit().startBans().include(copy.node))
-            copy.up(false).ifPresent(it -> violations.add(new PlanViolation.Outdated(it)));
+            copy.up(/* promoted= */ false).ifPresent(it -> violations.add(new PlanViolation.Outdated(it)));
     }
 
     /// Reports a start while the resource may be active elsewhere. Fence devices and connections do no harm if they run twice,
     /// and anonymous instances are meant to run side by side.
     private void verifyNotActiveTwice(Copy copy) {
         var resource = copy.resource;
-        var start = copy.up(false);
+        var start = copy.up(/* promoted= */ false);
         if (start.isEmpty()
                 || !resource.isUnique()
                 || resource.isFenceDevice()
                 || resource.isConnection()) return;
         for (Copy other : copies.of(Requirements.idOf(resource))) {
             if (other == copy || other.resource != resource) continue;
-            boolean comes = other.up(false).isPresent() || other.arrival().isPresent();
-            if (comes || (other.isUp(false) && !hasEnded(other, start.get())))
+            boolean comesUpToo = other.up(/* promoted= */ false).isPresent() || other.arrival().isPresent();
+            if (comesUpToo || (other.isUp(/* promoted= */ false) && !hasEnded(other, start.get())))
                 violations.add(new PlanViolation.ActiveTwice(start.get(), other.node.name()));
         }
     }
@@ -275,7 +285,7 @@ public final class PlanVerifier {
     /// Whether the copy has ended before the step. Without fencing, or with `requires=quorum`, the administrator accepts that the
     /// copy may still run on a lost node.
     private boolean hasEnded(Copy copy, Step step) {
-        if (order.precedes(copy.down(false), step)
+        if (order.precedes(copy.down(/* promoted= */ false), step)
                 || order.precedes(copies.fencing(copy.node), step)) return true;
         var node = situation.of(copy.node);
         boolean needsFencing =

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// whichever steps fail.
 final class StepOrder {
     private final Map<Integer, Synapse> synapses = new HashMap<>();
+
+    /// The cached results of [#succeededBefore], by step id.
     private final Map<Integer, BitSet> succeeded = new HashMap<>();
 
     StepOrder(TransitionGraph graph) {
@@ -33,7 +35,7 @@ final class StepOrder {
     /// Returns the steps that must have succeeded before this one. A failure aborts the transition. After that only steps of the
     /// highest priority begin, and these do so even if one of their inputs has failed.
     private BitSet succeededBefore(int step) {
-        boolean isAbortable = isAbortable(synapses.get(step));
+        boolean needsAllSuccesses = isAbortable(synapses.get(step));
         var found = new BitSet();
         var seen = new BitSet();
         var open = new ArrayDeque<>(List.of(step));
@@ -41,7 +43,9 @@ final class StepOrder {
             Synapse synapse = synapses.get(open.poll());
             if (synapse == null) continue;
             for (int input : synapse.inputs()) {
-                if (isAbortable || isAbortable(synapse)) found.set(input);
+                // If the step itself is abortable, it begins only if nothing has failed, so all its
+                // predecessors count. Otherwise only the inputs of its abortable predecessors do.
+                if (needsAllSuccesses || isAbortable(synapse)) found.set(input);
                 if (!seen.get(input)) open.add(input);
                 seen.set(input);
             }
@@ -49,6 +53,8 @@ final class StepOrder {
         return found;
     }
 
+    /// Whether the synapse's step does not begin after an abort. A synapse is a step with its inputs, the steps that it
+    /// waits for.
     private static boolean isAbortable(@Nullable Synapse synapse) {
         return synapse != null && synapse.priority() < TransitionRun.HIGHEST_PRIORITY;
     }
