@@ -58,7 +58,7 @@ final class ApiService {
         this.state = state;
         this.socket = socket;
         this.pause = pause;
-        this.status = tasks.task("api", "");
+        this.status = tasks.task("api", /* recovery= */ "");
         this.log = log;
     }
 
@@ -114,6 +114,7 @@ final class ApiService {
         log.accept(
                 "The API and the web UI are served at https://%s. Fingerprint of the certificate (SHA-256): %s"
                         .formatted(text(address), certificate.fingerprint()));
+        // Other hosts can't reach a loopback address, so it is not announced.
         boolean isLocal = address.getAddress().isLoopbackAddress();
         return new Identity(
                 isLocal ? Optional.empty() : Optional.of(forPeers(address)), certificate);

@@ -30,6 +30,7 @@ record Balancer(
         else status.succeeded();
     }
 
+    /// Returns the reply to the request. If there is nothing to request, the reply is "accepted", too.
     private ClusterReply requestMove() {
         Element document = cluster.document();
         if (!AutoBalance.isOn(document) || !isDc.test(document)) return ClusterReply.accepted();
@@ -37,11 +38,11 @@ record Balancer(
                 new Snapshot(
                         document,
                         clock.instant(),
-                        named -> named.orElse(Policy.PACEMAKER),
+                        /* choice= */ named -> named.orElse(Policy.PACEMAKER),
                         cluster.reports());
         Optional<BalanceMove> move = AutoBalance.due(ClusterView.of(now));
         if (move.isEmpty()) return ClusterReply.accepted();
-        ClusterReply reply = cluster.change(document, move.get().in(now, Optional.empty()));
+        ClusterReply reply = cluster.change(document, move.get().in(now, /* remark= */ Optional.empty()));
         if (reply.isAccepted())
             log.accept("Load balancing moves %s.".formatted(move.get().sentence()));
         return reply;

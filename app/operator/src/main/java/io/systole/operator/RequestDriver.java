@@ -29,6 +29,7 @@ record RequestDriver(
         else status.succeeded();
     }
 
+    /// Returns the reply to the change of the CIB. If no change is due, the reply is "accepted", too.
     private ClusterReply takeStep() {
         Element document = cluster.document();
         if (!isDc.test(document) || !PendingChanges.hasUnfinishedRequests(document))
@@ -38,7 +39,7 @@ record RequestDriver(
                         new Snapshot(
                                 document,
                                 clock.instant(),
-                                named -> named.orElse(Policy.PACEMAKER),
+                                /* choice= */ named -> named.orElse(Policy.PACEMAKER),
                                 cluster.reports()));
         return PendingChanges.due(view)
                 .map(due -> cluster.change(document, due))

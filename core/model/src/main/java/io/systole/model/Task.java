@@ -6,6 +6,8 @@ import java.util.Map;
 /// The operations and events that the scheduler and Pacemaker's executors know, such as `start` and `monitor`.
 public enum Task implements TaskName {
     START("start"),
+
+    /// The milestone of a collective whose start has completed. `STOPPED`, `PROMOTED`, `DEMOTED` and `NOTIFIED` are alike.
     RUNNING("running"),
     STOP("stop"),
     STOPPED("stopped"),

@@ -11,6 +11,7 @@ import java.time.Instant;
 /// One simulated host in the protocol of definitions: its copies, and its `systoled` with the real [GuestFollower] and
 /// [CopyRepairer].
 public final class DefinitionHost {
+    /// A status that nobody reads.
     private static final TaskStatus UNREAD =
             new TaskStatus() {
                 @Override
@@ -27,6 +28,8 @@ public final class DefinitionHost {
     private final SimulatedCopies copies;
     private final HostSteps steps;
     private final HostCib cib;
+
+    /// Identifies the running daemon. It differs from [HostSteps#generation] once that daemon has died.
     private int generation = -1;
     private Instant downUntil = Instant.EPOCH;
 
@@ -87,9 +90,10 @@ public final class DefinitionHost {
                 || !cluster.host(name).isUp()
                 || time.now().isBefore(downUntil)) return;
         generation = steps.generation();
+        // For `lastFault`, the fault lasts until this restart.
         steps.hinder(Duration.ZERO);
         DefinitionHelper helper = definitions.altered(helper());
-        var follower = new GuestFollower(name, cib, helper, _ -> true, time::now, UNREAD, _ -> {});
+        var follower = new GuestFollower(name, cib, helper, /* areCopiesEqual= */ _ -> true, time::now, UNREAD, /* log= */ _ -> {});
         var repairer =
                 new CopyRepairer(
                         name,
@@ -98,16 +102,17 @@ public final class DefinitionHost {
                         helper,
                         time::now,
                         UNREAD,
-                        _ -> {});
+                        /* log= */ _ -> {});
         repeat(generation, GuestFollower.PAUSE, follower::update);
         repeat(generation, CopyRepairer.PAUSE, repairer::update);
     }
 
-    private void repeat(int own, Duration pause, Runnable task) {
-        if (own != steps.generation()) return;
+    /// Runs the task again and again, until its daemon dies.
+    private void repeat(int daemonGeneration, Duration pause, Runnable task) {
+        if (daemonGeneration != steps.generation()) return;
         steps.run(() -> {
             task.run();
-            time.after(pause, () -> repeat(own, pause, task));
+            time.after(pause, () -> repeat(daemonGeneration, pause, task));
         });
     }
 }

@@ -12,6 +12,8 @@ import java.util.function.Consumer;
 final class HostCib implements CibStore {
     private final SimulatedCluster cluster;
     private final HostSteps steps;
+
+    /// The host's own copy of the CIB, which is used until `detachedUntil`. See [#detach].
     private Element detached = Element.of("cib");
     private Instant detachedUntil = Instant.EPOCH;
 
@@ -25,6 +27,7 @@ final class HostCib implements CibStore {
     void detach(Duration duration) {
         detached = document();
         detachedUntil = cluster.now().plus(duration);
+        // Records how long this fault lasts.
         steps.hinder(duration);
     }
 

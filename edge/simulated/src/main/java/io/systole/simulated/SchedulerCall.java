@@ -10,6 +10,7 @@ import java.time.Instant;
 /// The scheduler as [SimulatedController] calls it. Tests can substitute their own.
 @FunctionalInterface
 public interface SchedulerCall {
+    /// The `crm_feature_set` of the simulated Pacemaker.
     String FEATURE_SET = "3.19.0";
 
     /// Returns the transition graph for this CIB at this time.

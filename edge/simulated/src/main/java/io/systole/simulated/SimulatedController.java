@@ -143,6 +143,8 @@ final class SimulatedController {
         recheck =
                 graph.header("recheck-by")
                         .map(text -> Instant.ofEpochSecond(LenientParser.integer(text).orElse(0)));
+        // While the cluster is idle, Systole's scheduler daemon corrects the fail counts after
+        // false alarms.
         if (!graph.hasWork()) operations.correctFailCounts(cib);
         if (graph.steps().isEmpty()) {
             callSchedulerLater(recheck);
@@ -152,7 +154,7 @@ final class SimulatedController {
         String author = new UUID(elections, 0).toString();
         transition =
                 Optional.of(
-                        new Transition(new TransitionKey(0, transitionNumber, 0, author), graph));
+                        new Transition(new TransitionKey(/* action= */ 0, transitionNumber, /* expectedExitCode= */ 0, author), graph));
         advance();
     }
 
@@ -225,7 +227,7 @@ final class SimulatedController {
     private void performClusterStep(Transition running, Step step) {
         NodeName node = new NodeName(step.target().orElseThrow().name());
         running.performers.put(step.id(), dc.orElseThrow());
-        Runnable whenDone = () -> ended(running.key, step, true);
+        Runnable whenDone = () -> ended(running.key, step, /* succeeded= */ true);
         switch (step.operation()) {
             case Task.FENCE -> {
                 if (step.isUnfencing()) whenDone.run();

@@ -61,10 +61,11 @@ record SimulatedEdit(
         }
         if (unreachable.contains(home)) return;
 
-        // The fallback without a usable copy. Its placeholder digest matches no file.
+        // The fallback without a usable copy is a new definition with one CPU. Its placeholder
+        // digest matches no file.
         String text = guest.definition(1, guest.image());
         String digest = "-".repeat(8);
-        if (CopyChoice.among(copies, notes.version(), Optional.empty())
+        if (CopyChoice.among(copies, notes.version(), /* named= */ Optional.empty())
                 instanceof CopyChoice.Chosen chosen) {
             Definition former = SimulatedGuest.parse(chosen.copy().text());
             String image =
@@ -82,13 +83,12 @@ record SimulatedEdit(
                                 notes.pendingEdits().stream(),
                                 Stream.of(PendingEdit.of("cpus", digest)))
                         .toList();
-        if (!change(
+        UnaryOperator<Element> notePendingEdit =
                 it ->
                         DefinitionNotes.of(it, vm)
                                 .withPendingEdits(pending.stream())
-                                .in(
-                                        EditedDefinitions.withRestartNeeded(it, vm, cluster.now()),
-                                        vm))) return;
+                                .in(EditedDefinitions.withRestartNeeded(it, vm, cluster.now()), vm);
+        if (!change(notePendingEdit)) return;
 
         var next =
                 DefinitionCopy.next(
@@ -96,19 +96,17 @@ record SimulatedEdit(
                         Stream.concat(
                                 notes.version().stream(),
                                 copies.values().stream().flatMap(it -> it.versions().stream())));
-        for (NodeName host : all)
-            if (!unreachable.contains(host)
-                    && !hosts.execute(
-                                    host,
-                                    List.of(next.write(vm, Optional.ofNullable(copies.get(host)))))
-                            .getFirst()
-                            .isOk()) return;
+        for (NodeName host : all) {
+            if (unreachable.contains(host)) continue;
+            var write = next.write(vm, Optional.ofNullable(copies.get(host)));
+            if (!hosts.execute(host, List.of(write)).getFirst().isOk()) return;
+        }
         var written =
                 new WrittenEdit(
                         SimulatedGuest.parse(text),
                         next.version().orElseThrow(),
-                        unreachable,
-                        false);
+                        /* lacking= */ unreachable,
+                        /* acceptsOutdated= */ false);
         change(it -> written.appliedTo(DefinitionNotes.of(it, vm)).in(it, vm));
     }
 

@@ -51,14 +51,14 @@ record SimulatedHypervisor(
                 .orElseGet(() ->
                         agents.isThere(guest.resource(), host.name())
                                 ? new Idle()
-                                : new Unknown("the domain is not running", true));
+                                : new Unknown("the domain is not running", /* isGuestGone= */ true));
     }
 
     private Job job(SimulatedHost.Call call) {
         MigrationProgress progress = call.progress(time.now()).orElse(null);
         if (progress == null) return new Idle();
         if (call.call().lacks(GuestCapability.CONVERGENCE))
-            return new Copying(progress, 0, 0, Duration.ZERO);
+            return new Copying(progress, /* remaining= */ 0, /* sent= */ 0, /* pause= */ Duration.ZERO);
         long whole = Duration.between(call.began(), call.due()).toMillis();
         long elapsed = Duration.between(call.began(), time.now()).toMillis();
         long afterFirstPass = elapsed - whole * 2 / 3;
@@ -69,17 +69,18 @@ record SimulatedHypervisor(
         return new Copying(
                 new MigrationProgress(
                         progress.share(),
-                        OptionalLong.of(RATE * 1000),
+                        /* rate= */ OptionalLong.of(RATE * 1000),
                         progress.left(),
-                        afterFirstPass < 0
+                        /* round= */ afterFirstPass < 0
                                 ? OptionalLong.empty()
                                 : OptionalLong.of(2 + extraPasses + afterFirstPass / ROUND_MILLIS),
-                        OptionalLong.empty()),
-                backlogMillis * RATE,
-                elapsed * RATE,
-                Duration.ofMillis(backlogMillis));
+                        /* throttle= */ OptionalLong.empty()),
+                /* remaining= */ backlogMillis * RATE,
+                /* sent= */ elapsed * RATE,
+                /* pause= */ Duration.ofMillis(backlogMillis));
     }
 
+    /// Ends the migration if the allowed pause is as long as the guest needs.
     @Override
     public Reply allowPause(Guest guest, Duration pause) {
         return act(
@@ -96,6 +97,7 @@ record SimulatedHypervisor(
         return act(guest, host::abort);
     }
 
+    /// Applies the effect to the guest's running migration after the [#REACTION] time. Refuses if there is none.
     private Reply act(Guest guest, Consumer<SimulatedHost.Call> effect) {
         Optional<SimulatedHost.Call> call = copying(guest);
         call.ifPresent(it -> time.after(REACTION, () -> effect.accept(it)));

@@ -15,6 +15,8 @@ import java.util.Optional;
 public final class MaintenanceSummary {
     private final Map<String, ResourceCounters> vms;
     private final Map<String, String> neverRan;
+
+    /// How the demo has ended: why hosts could not be drained, and whether the cluster has become idle.
     private final MaintenanceDemo.Ending ending;
 
     /// @param neverRan the VMs that never started, each with the reason, which may be empty

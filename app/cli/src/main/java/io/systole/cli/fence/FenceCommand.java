@@ -23,7 +23,7 @@ import picocli.CommandLine;
 public final class FenceCommand extends ClusterCommand {
     // The argument is optional, because this command also has subcommands.
     private final Value<String> host =
-            options.positional("0..1", String.class, "HOST", "The host to fence.");
+            options.positional(/* arity= */ "0..1", String.class, "HOST", "The host to fence.");
     private final Flag off = options.named("--off").flag("Power it off (default: reboot).");
     private final ChangeOptions change = new ChangeOptions(options);
 
@@ -59,7 +59,7 @@ public final class FenceCommand extends ClusterCommand {
         NodeName target = host(cluster, host.given().get());
         ImpactReport impact = cluster.snapshot().scheduleWithout(target).impact();
         if (change.plan.isGiven()) {
-            var lost = new WhatIf(List.of(), List.of(target), List.of());
+            var lost = new WhatIf(/* requests= */ List.of(), /* lost= */ List.of(target), /* failedMigrations= */ List.of());
             print(
                     change.format.render(
                             () -> PlanReport.of(cluster.snapshot(), lost),

@@ -55,6 +55,7 @@ final class HistoryOptions {
         return Disclosure.shownIf(secrets.isGiven());
     }
 
+    /// Opens the journal without a fencing history.
     JournalHistory journal() {
         return journal(() -> new Reported.Known<>(List.of()));
     }

@@ -35,7 +35,8 @@ record HostWork(Optional<String> command, boolean reboots) {
 
     /// Returns the options to store with the run in the CIB.
     ///
-    /// @param hasCommand whether this `systole` process holds the [RunLease], by which the cluster notices its end
+    /// @param hasCommand whether this `systole` process drives the run. It then holds the [RunLease], by which the cluster
+    ///     notices its end
     RunOptions runOptions(boolean hasCommand) {
         return new RunOptions(reboots, command.isPresent(), hasCommand);
     }
@@ -71,14 +72,14 @@ record HostWork(Optional<String> command, boolean reboots) {
                                 new Unfinished(
                                         Remark.INTERRUPTED,
                                         "The work on %s was interrupted.".formatted(host),
-                                        false));
+                                        /* mayBeReboot= */ false));
                 default ->
                         Optional.of(
                                 new Unfinished(
                                         Remark.FAILED,
                                         "The work on %s failed with exit code %d."
                                                 .formatted(host, exitCode),
-                                        exitCode == DISCONNECTED));
+                                        /* mayBeReboot= */ exitCode == DISCONNECTED));
             };
         } catch (IOException missing) {
             return failed("The work can't be started: %s.".formatted(missing.getMessage()));
@@ -86,6 +87,6 @@ record HostWork(Optional<String> command, boolean reboots) {
     }
 
     static Optional<Unfinished> failed(String sentence) {
-        return Optional.of(new Unfinished(Remark.FAILED, sentence, false));
+        return Optional.of(new Unfinished(Remark.FAILED, sentence, /* mayBeReboot= */ false));
     }
 }

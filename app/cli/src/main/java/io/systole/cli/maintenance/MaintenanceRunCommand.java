@@ -79,12 +79,13 @@ final class MaintenanceRunCommand extends ClusterCommand {
                 change.noWait.isGiven()
                         ? new HostWork(work.given(), reboot.isGiven())
                         : HostWork.of(work.given(), reboot.isGiven());
-        // Refuse before taking the lease, which another command may hold.
+        // The driver takes the run's lease, which shows that a command drives the run. Refuse
+        // before that, because another command may hold the lease.
         requests.objection().ifPresent(MaintenanceRunCommand::fail);
         var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, MaintenanceRun.begin(cluster.document(), names));
         if (change.noWait.isGiven()) {
-            requests.run(plan, hostWork.runOptions(false)).ifPresent(MaintenanceRunCommand::fail);
+            requests.run(plan, hostWork.runOptions(/* hasCommand= */ false)).ifPresent(MaintenanceRunCommand::fail);
             execution.print(
                     "The cluster has the request. To have the work done on each host: "
                             + hostWork.resumption());

@@ -20,7 +20,7 @@ final class MaintenanceStatusCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        new MaintenanceRequests(connect(), Optional.empty()).status().forEach(out()::println);
+        new MaintenanceRequests(connect(), /* reason= */ Optional.empty()).status().forEach(out()::println);
         return CommandLine.ExitCode.OK;
     }
 }

@@ -36,7 +36,7 @@ final class AnswersJson {
         map.put("what", why.what());
         map.put("because", why.because());
         map.put("advice", advised.sentences());
-        map.put("causes", obstacles(why.causes(), Optional.empty()));
+        map.put("causes", obstacles(why.causes(), /* advice= */ Optional.empty()));
         map.put("remedies", remedies(advised.fix()));
         return map;
     }

@@ -21,6 +21,8 @@ final class ReviewRun {
     private final InputSequence sequence;
     private final Optional<StockComparison> comparison;
     private @Nullable ReviewBuilder builder;
+
+    /// The number of inputs that were left out as duplicates.
     private int copies;
 
     ReviewRun(ReviewSentences sentences, Optional<StockComparison> comparison) {
@@ -28,10 +30,14 @@ final class ReviewRun {
         this.comparison = comparison;
     }
 
+    /// Reads all inputs below the sources, and returns the report.
+    ///
+    /// @param heldBytes how many bytes of files from archives may be kept in memory
     ReviewReport over(List<Path> sources, int heldBytes, ProgressBar progress) {
         var files = new InputFiles(sources, heldBytes, problems::add, progress);
         files.forEach(this::add);
         if (builder == null) throw nothingIn(sources);
+        // A CIB that is newer than the last input shows whether the last plan was carried out.
         Review review = builder.end(sequence.last().flatMap(files::after));
         sequence.hostsWithoutInputs().ifPresent(problems::add);
         return new ReviewReport(

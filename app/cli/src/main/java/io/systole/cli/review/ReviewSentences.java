@@ -217,6 +217,7 @@ record ReviewSentences(ZoneId zone) {
         };
     }
 
+    /// Returns the remarks about the input files: those that are damaged or otherwise flawed, and duplicates.
     static List<String> remarks(ReviewReport report) {
         var lines = new ArrayList<String>();
         long damaged =
@@ -257,6 +258,7 @@ record ReviewSentences(ZoneId zone) {
             lines.add(
                     "crm_simulate has no plan for %s. Is it older than the cluster's Pacemaker?"
                             .formatted(many(comparison.unanswered().size(), "input")));
+        // The names are empty in an anonymized report.
         comparison.unanswered().stream()
                 .filter(name -> !name.isEmpty())
                 .limit(MOST_FLAWS)
@@ -264,6 +266,7 @@ record ReviewSentences(ZoneId zone) {
         return lines;
     }
 
+    /// Returns the count with its noun, such as "1 file" or "1,200 files".
     static String many(long count, String thing) {
         return String.format(Locale.ROOT, "%,d %s%s", count, thing, count == 1 ? "" : "s");
     }

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 /// Schedules each saved input with the installed Pacemaker (`crm_simulate`) and with Systole's policy `pacemaker`, and compares
 /// their actions, for `systole review --compare`.
 final class StockComparison implements AutoCloseable {
+    /// The result for one input.
+    ///
+    /// @param differences absent if Pacemaker has produced no plan; an empty list if both plans are the same
     private record Answer(String input, Optional<List<String>> differences) {}
 
     private final Function<Element, Optional<Element>> stock;

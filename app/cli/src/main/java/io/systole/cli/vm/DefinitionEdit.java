@@ -82,7 +82,7 @@ final class DefinitionEdit {
                                 "From its next start on, %s uses %s."
                                         .formatted(vm.id(), it.describe()))
                         .toList();
-        return new Change(definition, changes, true, remarks);
+        return new Change(definition, /* waiting= */ changes, /* needsRestart= */ true, remarks);
     }
 
     /// Refuses a definition that names an outdated disk image. The file may date from before a disk snapshot or a pivot, which
@@ -148,6 +148,7 @@ final class DefinitionEdit {
                         .filter(it ->
                                 live.stream().noneMatch(other -> other.key().equals(it.key())))
                         .toList();
+        // First adopt the changes of the persistent definition, then those of the running guest.
         Definition adopted =
                 DomainEditor.adopting(
                         DomainEditor.adopting(definition, persistent, waiting::contains),
@@ -159,7 +160,7 @@ final class DefinitionEdit {
                                 "The definition of %s now has %s."
                                         .formatted(vm.id(), it.describe()))
                         .toList();
-        return new Change(adopted, waiting, !waiting.isEmpty(), remarks);
+        return new Change(adopted, waiting, /* needsRestart= */ !waiting.isEmpty(), remarks);
     }
 
     /// Refuses another firmware or TPM version, with which the guest would not boot from its saved state.
@@ -252,7 +253,7 @@ final class DefinitionEdit {
                             .formatted(former.get().name(), vm.id()));
         // There is no readable former definition, so check the name against the domains on the
         // hosts.
-        var domains = new DomainInventory(hosts, List.of());
+        var domains = new DomainInventory(hosts, /* wanted= */ List.of());
         Optional<String> other = domains.owner(definition.name()).filter(it -> !it.equals(vm.id()));
         if (other.isPresent())
             throw DefinitionLoader.invalid(

@@ -42,7 +42,11 @@ final class DefinitionUpdate {
     private final TargetHosts hosts;
     private final DefinitionCopies copies;
     private final StorageLocator storage;
+
+    /// Takes a domain over from libvirt: saves its state files, and removes libvirt's own definition.
     private final LibvirtTakeover takeover;
+
+    /// The changes that [#recordInCib] makes, by VM.
     private final Map<String, UnaryOperator<DefinitionNotes>> noteChanges = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
     private final List<String> newlyManaged = new ArrayList<>();
@@ -81,8 +85,8 @@ final class DefinitionUpdate {
                                     WrittenEdit.stillOutdated(it, wanted, acceptsOutdated)));
             return new Result(
                     wanted,
-                    List.of(),
-                    copies.plan(vm.file(), wanted.text(), Optional.empty(), origin).isWritten()
+                    /* storage= */ List.of(),
+                    /* isChanged= */ copies.plan(vm.file(), wanted.text(), /* inCib= */ Optional.empty(), origin).isWritten()
                             || !vm.notes().outdatedDisks().isEmpty());
         }
         Optional<StateCopy> formerCopy = former.flatMap(Definition::stateCopy);

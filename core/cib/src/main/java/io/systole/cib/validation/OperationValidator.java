@@ -86,6 +86,8 @@ final class OperationValidator {
                 .ifPresent(it -> problems.bool(Severity.WARNING, it, "It is ignored."));
     }
 
+    /// Whether the text is a number with an optional unit. Unlike an interval, a timeout can't be an ISO 8601 duration
+    /// (`PT20S`).
     private static boolean isTimeout(String text) {
         return !text.startsWith("P")
                 && LenientParser.integer(text).isPresent()

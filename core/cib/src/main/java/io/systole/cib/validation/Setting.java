@@ -6,6 +6,8 @@ import java.util.Optional;
 /// A value under validation, from an XML attribute or a name/value pair of the CIB, with its context for messages.
 ///
 /// @param subject the label of the value's owner in messages
+/// @param at the element whose line a problem names
+/// @param text the value as written
 record Setting(Element at, String subject, String name, String text) {
     /// Returns empty if the attribute is missing.
     static Optional<Setting> of(Element element, String attribute) {

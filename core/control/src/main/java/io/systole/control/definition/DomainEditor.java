@@ -40,7 +40,7 @@ public final class DomainEditor {
     public static Definition withUuid(Definition definition, String uuid) {
         if (!definition.uuid().isEmpty()) return definition;
         var editor = new DomainEditor(definition);
-        editor.set(new Element("uuid", Map.of(), List.of(), uuid, 0), "name");
+        editor.set(new Element("uuid", Map.of(), List.of(), uuid, 0), /* after= */ "name");
         return editor.result();
     }
 
@@ -76,12 +76,12 @@ public final class DomainEditor {
         // libvirt switches on SMM for a firmware that needs it.
         if (DomainXml.below(used, "features", "smm").findAny().isPresent()
                 && DomainXml.below(editor.xml.root(), "features", "smm").findAny().isEmpty())
-            editor.set(used.child("features").orElseThrow(), "os");
+            editor.set(used.child("features").orElseThrow(), /* after= */ "os");
         return editor.result();
     }
 
     private Definition result() {
-        return switch (DomainXml.parse(xml.text(), false)) {
+        return switch (DomainXml.parse(xml.text(), /* isForAgent= */ false)) {
             case Definition it -> it;
             case ParseResult.Invalid it ->
                     throw new IllegalStateException(
@@ -94,7 +94,7 @@ public final class DomainEditor {
         Optional<Element> metadata = xml.root().child("metadata");
         if (former.isPresent()) xml = xml.replacing(former.get(), note);
         else if (metadata.isPresent()) xml = xml.appending(metadata.get(), note);
-        else set(Element.of("metadata").adding(note), "memory");
+        else set(Element.of("metadata").adding(note), /* after= */ "memory");
     }
 
     /// Replaces a child of `<domain>`, or inserts it after the child named `after`. An inserted element gets a line of its
@@ -110,16 +110,17 @@ public final class DomainEditor {
     /// Applies one difference to the definition, so that the definition has what the guest has.
     private void adopt(DomainComparison.Pair pair, Element guest) {
         Optional<Element> defined = pair.defined();
-        Optional<Element> used = pair.used().map(this::inactive);
+        Optional<Element> used = pair.used().map(this::withoutRunTimeDetails);
         if (pair.change().key().equals("memory")) {
-            guest.child("memory").ifPresent(it -> set(it, "name"));
-            guest.child("currentMemory").ifPresent(it -> set(it, "memory"));
+            guest.child("memory").ifPresent(it -> set(it, /* after= */ "name"));
+            guest.child("currentMemory").ifPresent(it -> set(it, /* after= */ "memory"));
         } else if (pair.change().key().equals("cpus")) {
             set(
                     guest.child("vcpu").orElse(new Element("vcpu", Map.of(), List.of(), "1", 0)),
-                    "memory");
-            guest.child("vcpus").ifPresent(it -> set(it, "vcpu"));
+                    /* after= */ "memory");
+            guest.child("vcpus").ifPresent(it -> set(it, /* after= */ "vcpu"));
         } else if (defined.isEmpty()) {
+            // Only the guest has the device.
             if (xml.root().child("devices").isEmpty())
                 xml = xml.appending(xml.root(), Element.of("devices"));
             xml =
@@ -152,7 +153,7 @@ public final class DomainEditor {
 
     /// Returns the device without the details that libvirt has chosen at run time. An alias stays if a user has set it
     /// (`ua-`), and an address stays if the definition lists the PCI controllers that it may refer to.
-    private Element inactive(Element device) {
+    private Element withoutRunTimeDetails(Element device) {
         var runTimeChildren = new ArrayList<>(List.of("mirror"));
         if (device.children("alias").noneMatch(it -> it.attribute("name", "").startsWith("ua-")))
             runTimeChildren.add("alias");
@@ -162,10 +163,13 @@ public final class DomainEditor {
             runTimeChildren.add("address");
         if (!device.is("interface"))
             return withoutIndexes(withoutChildren(device, runTimeChildren));
+        // libvirt generates these names for the interface on the host.
         if (device.children("target")
                 .anyMatch(it -> it.attribute("dev", "").matches("(vnet|macvtap|vif)[\\d.]+")))
             runTimeChildren.add("target");
         Element adapter = withoutChildren(device, runTimeChildren);
+        // For an adapter on one of libvirt's networks, the running guest shows the bridge or device
+        // that libvirt has resolved. The definition keeps only the network.
         return adapter.child("source")
                 .flatMap(it -> it.attribute("network"))
                 .map(name ->

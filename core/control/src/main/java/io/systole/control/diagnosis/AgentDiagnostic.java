@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /// Finds harmful settings of the agents `VirtualDomain` and `Xen` for `systole doctor`: a definition in libvirt's own directory,
-/// or a short stop timeout. Also says what their hypervisors lack.
+/// or a short stop timeout. Also lists the capabilities that the VMs' hypervisors lack.
 final class AgentDiagnostic {
 
     private static final Duration SHORTEST_STOP = Duration.ofSeconds(60);

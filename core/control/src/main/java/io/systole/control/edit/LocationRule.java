@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class LocationRule {
     private LocationRule() {}
 
-    /// The ids of the rule and of its two parts.
+    /// The ids of the rule, of its expression for the host, and of its date expression for the expiry.
     record Ids(String rule, String host, String end) {
         /// Returns the ids that `crm_resource --move` uses.
         static Ids ofPreference(String resource) {
@@ -27,6 +27,7 @@ public final class LocationRule {
         }
     }
 
+    /// Returns a rule that gives the host this score until `end`.
     static Element of(Ids ids, String score, NodeName host, Instant end) {
         return Element.of("rule", "id", ids.rule(), "score", score, "boolean-op", "and")
                 .adding(

@@ -43,6 +43,7 @@ public final class ResourceSettings {
         return value(document, resource, MANAGED).map(LenientParser::isTrue).orElse(true);
     }
 
+    /// Makes the resource unmanaged, or removes its `is-managed`, so that the inherited value applies again.
     public static Element managed(Element document, String resource, boolean isManaged) {
         return isManaged
                 ? without(document, resource, MANAGED)
@@ -83,6 +84,7 @@ public final class ResourceSettings {
                                 block -> TreeEdit.pair(block, name, value)));
     }
 
+    /// Sets a meta-attribute of the resource, in place of its former value.
     public static Element with(Element document, String resource, String name, String value) {
         return changing(
                 without(document, resource, name),
@@ -96,6 +98,7 @@ public final class ResourceSettings {
                                 block -> TreeEdit.pair(block, name, value)));
     }
 
+    /// Removes a meta-attribute from the blocks that [#appliesAlways] accepts.
     public static Element without(Element document, String resource, String name) {
         if (value(document, resource, name).isEmpty()) return document;
         return changing(
@@ -165,6 +168,7 @@ public final class ResourceSettings {
                 .flatMap(resource -> Stream.concat(Stream.of(resource), below(resource)));
     }
 
+    /// Returns the CIB with the change applied to the element of the resource, at whatever depth it is nested.
     public static Element changing(
             Element document, String resource, UnaryOperator<Element> change) {
         return CibValues.changingSection(

@@ -38,6 +38,8 @@ public final class GuestTracker {
             BooleanSupplier areCopiesEqual) {
         List<String> differing = report.changes().stream().map(DeviceChange::key).toList();
         List<PendingEdit> byHand = editsByHand(report);
+        // An edit stays pending until the restart, unless it has reached the file and the guest
+        // matches it already.
         List<PendingEdit> pending =
                 Stream.concat(
                                 notes.pendingEdits().stream()
@@ -51,10 +53,7 @@ public final class GuestTracker {
         var outdated = new ArrayList<OutdatedDisk>();
         var findings = new ArrayList<PrecheckResult.Found>();
         for (DeviceChange change : report.changes()) {
-            if (pending.stream()
-                    .anyMatch(it ->
-                            it.device().equals(change.key()) && it.isWritten(report.digest())))
-                continue;
+            if (isEditedInFile(change.key(), pending, report)) continue;
 
             if (change.isOfImage()) outdated.add(change.asOutdatedDisk());
             else
@@ -66,20 +65,16 @@ public final class GuestTracker {
                                         : Kind.GUEST_CHANGED,
                                 change.describe()));
         }
-        // This host's file is right again, but another host may still name the old image.
+        // This host's file matches the guest's disks, but another host may still name the old
+        // image. So the noted disks stay outdated until the definition is known to be current.
         if (outdated.isEmpty()
                 && !notes.outdatedDisks().isEmpty()
                 && !isCurrent(report, notes, areCopiesEqual))
             notes.outdatedDisks().stream()
                     .filter(disk ->
-                            pending.stream()
-                                    .noneMatch(it ->
-                                            it.device()
-                                                            .equals(
-                                                                    DeviceChange.keyOfDisk(
-                                                                            disk.target()))
-                                                    && it.isWritten(report.digest())))
-                    // The guest has returned to the old image, as after a block commit.
+                            !isEditedInFile(DeviceChange.keyOfDisk(disk.target()), pending, report))
+                    // Without a version, the note is dropped if the file still names the old image:
+                    // the guest has then returned to it, as after a block commit.
                     .filter(disk ->
                             notes.version().isPresent()
                                     || !report.images().contains(disk.defined()))
@@ -90,6 +85,14 @@ public final class GuestTracker {
                 findings);
     }
 
+    /// Whether a pending edit of the device has reached this host's file, and so explains a difference from the guest.
+    private static boolean isEditedInFile(
+            String device, List<PendingEdit> pending, GuestReport report) {
+        return pending.stream()
+                .anyMatch(it -> it.device().equals(device) && it.isWritten(report.digest()));
+    }
+
+    /// Whether this host has the version that the CIB names or, if it names none, whether all copies are equal.
     private static boolean isCurrent(
             GuestReport report, DefinitionNotes notes, BooleanSupplier areCopiesEqual) {
         return notes.version()

@@ -84,7 +84,7 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
                 if (host == null || !hosts.containsKey(host)) continue;
                 if (report.host().equals(host))
                     vms.put(it.resource(), new Vm(it.resource(), host, it.demand(), it.minutes()));
-                else vms.putIfAbsent(it.resource(), new Vm(it.resource(), host, it.demand(), 0));
+                else vms.putIfAbsent(it.resource(), new Vm(it.resource(), host, it.demand(), /* minutes= */ 0));
             }
         vms.values()
                 .forEach(vm -> hosts.computeIfPresent(vm.host(), (_, it) -> it.plus(vm.demand())));
@@ -117,6 +117,7 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
         return host(name).fullness(limits) > 1;
     }
 
+    /// Returns the load of the matching hosts and their VMs.
     public ClusterLoad only(Predicate<NodeName> which) {
         var kept = new LinkedHashMap<>(hosts);
         kept.keySet().removeIf(which.negate());
@@ -158,6 +159,7 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
                 .toList();
     }
 
+    /// Returns the load as it would be after the moves.
     public ClusterLoad after(List<Move> moves) {
         var changed = new LinkedHashMap<>(hosts);
         var all = new ArrayList<>(vms);
@@ -165,7 +167,7 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
             Vm vm = move.vm();
             changed.computeIfPresent(vm.host(), (_, it) -> it.minus(vm.demand()));
             changed.computeIfPresent(move.target(), (_, it) -> it.plus(vm.demand()));
-            all.set(all.indexOf(vm), new Vm(vm.resource(), move.target(), vm.demand(), 0));
+            all.set(all.indexOf(vm), new Vm(vm.resource(), move.target(), vm.demand(), /* minutes= */ 0));
         }
         return new ClusterLoad(changed, all);
     }

@@ -53,6 +53,7 @@ public final class MigrationSupervisor {
     /// Whether a migration is running on any online host.
     private boolean isAnyMigrating;
 
+    /// The CIB that was processed last; null before the first update.
     private @Nullable Snapshot last;
 
     /// @param writer sets [MigrationReport#ATTRIBUTE] of the host, and returns whether that has worked
@@ -100,6 +101,7 @@ public final class MigrationSupervisor {
                                 it.isPending()
                                         && CibValues.isOnline(
                                                 now.document(), new NodeName(it.host())));
+        // Take over the reports that an earlier run of systoled has published.
         if (last == null)
             CibValues.nodeState(now.document(), host)
                     .map(MigrationReport::in)
@@ -127,17 +129,20 @@ public final class MigrationSupervisor {
         List<RecordedMigration> own =
                 histories.migrations().stream().filter(it -> host.isSame(it.host())).toList();
         reports.follow(histories, own);
-        for (RecordedMigration it : own)
-            // Report each new result once. Results in the first CIB are old. So are those in a
-            // history that the DC has rewritten, unless their migration is still supervised here.
-            if (!it.isPending()
-                    && ended.add(it.transitionKey())
-                    && last != null
-                    && (!it.entry().isRewritten()
-                            || outgoingMigrations.containsKey(it.transitionKey()))
-                    && it.isPlannedByContinuity()) reportResult(it, now);
+        for (RecordedMigration it : own) {
+            // Report each new result once.
+            if (it.isPending() || !ended.add(it.transitionKey())) continue;
+            // Results in the first CIB are old. So are those in a history that the DC has
+            // rewritten, unless their migration is still supervised here.
+            boolean isOld =
+                    last == null
+                            || (it.entry().isRewritten()
+                                    && !outgoingMigrations.containsKey(it.transitionKey()));
+            if (!isOld && it.isPlannedByContinuity()) reportResult(it, now);
+        }
         followDepartures(
                 own.stream().filter(it -> it.isDeparture() && it.isPending()).toList(), now);
+        // Forget the operations that are neither supervised nor in the history any more.
         var keys = new HashSet<>(outgoingMigrations.keySet());
         own.forEach(it -> keys.add(it.transitionKey()));
         ended.retainAll(keys);
@@ -158,27 +163,30 @@ public final class MigrationSupervisor {
         outgoingMigrations.keySet().retainAll(running);
         yields.removeIf(it -> it.at().plus(ABORT_WINDOW).isBefore(now.now()));
         for (RecordedMigration it : pending)
-            if (!outgoingMigrations.containsKey(it.transitionKey()))
+            if (!outgoingMigrations.containsKey(it.transitionKey())) supervise(it, now);
+    }
+
+    private void supervise(RecordedMigration operation, Snapshot now) {
+        var migration = now.observe().runningMigration(operation.resource());
+        if (migration.isEmpty()) return;
+        Snapshot before = last == null ? now : last;
+        Hypervisor.Guest guest = guest(operation, now);
+        boolean estimatesEnd =
                 now.observe()
-                        .runningMigration(it.resource())
-                        .ifPresent(migration ->
-                                outgoingMigrations.put(
-                                        it.transitionKey(),
-                                        new OutgoingMigration(
-                                                it,
-                                                migration,
-                                                last == null ? now : last,
-                                                guest(it, now),
-                                                now.observe()
-                                                        .guestKind(it.resource())
-                                                        .filter(kind ->
-                                                                kind.has(
-                                                                        GuestCapability
-                                                                                .CONVERGENCE))
-                                                        .isPresent(),
-                                                hypervisor,
-                                                reports,
-                                                log)));
+                        .guestKind(operation.resource())
+                        .filter(kind -> kind.has(GuestCapability.CONVERGENCE))
+                        .isPresent();
+        outgoingMigrations.put(
+                operation.transitionKey(),
+                new OutgoingMigration(
+                        operation,
+                        migration.get(),
+                        before,
+                        guest,
+                        estimatesEnd,
+                        hypervisor,
+                        reports,
+                        log));
     }
 
     /// Reports what the agent does not record about an ended operation: the guest's pause after an arrival, or the

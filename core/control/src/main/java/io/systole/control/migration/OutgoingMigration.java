@@ -34,10 +34,12 @@ final class OutgoingMigration {
     /// How long Pacemaker's controller may take to begin the next step of a transition.
     private static final Duration MAX_STEP_DELAY = Duration.ofSeconds(5);
 
-    private final String key;
+    private final String transitionKey;
     private final boolean wasPlannedByContinuity;
     private final RunningMigration migration;
     private final Snapshot before;
+
+    /// Tracks the urgent work that has to wait, because the controller plans nothing while this migration runs.
     private final BlockedWork blocked;
     private final Hypervisor.Guest guest;
     private final ConvergenceController convergence;
@@ -60,6 +62,7 @@ final class OutgoingMigration {
     /// [#MAX_STEP_DELAY].
     private Optional<AbortReason> stallAbortReason = Optional.empty();
 
+    /// When the CIB last changed.
     private Instant changedAt;
 
     /// A reason to abort without waiting for a stall: a cancellation, or new urgent work.
@@ -70,10 +73,12 @@ final class OutgoingMigration {
 
     private Optional<AbortReason> aborted = Optional.empty();
     private Optional<String> problem = Optional.empty();
+
+    /// When the hypervisor last answered; null before the first query.
     private @Nullable Instant answeredAt;
 
     /// @param before the cluster just before the migration began
-    /// @param estimatesEnd see [ConvergenceController]
+    /// @param estimatesEnd whether the hypervisor estimates the end of the whole migration, and not only of the first pass
     OutgoingMigration(
             RecordedMigration operation,
             RunningMigration migration,
@@ -83,7 +88,7 @@ final class OutgoingMigration {
             Hypervisor hypervisor,
             LocalMigrationReports reports,
             Consumer<String> log) {
-        this.key = operation.transitionKey();
+        this.transitionKey = operation.transitionKey();
         this.wasPlannedByContinuity = operation.isPlannedByContinuity();
         this.migration = migration;
         this.before = before;
@@ -121,6 +126,8 @@ final class OutgoingMigration {
     void changed(Snapshot now, List<UrgentWork> earlier) {
         var running = now.observe().runningMigration(resource());
         var obstacle = now.observe().abortObstacle(resource(), migration.source());
+        // An abort makes `migrate_to` fail. That is harmless only if the same DC still waits for
+        // the result, and then probes for the VM by the policy `continuity`.
         mayEndAtTimeout =
                 AbortPolicy.hasSameDc(before, now)
                         && wasPlannedByContinuity
@@ -128,11 +135,13 @@ final class OutgoingMigration {
                         && obstacle.filter(it -> it != RunningMigration.Obstacle.SOURCE_LEAVES)
                                 .isEmpty();
         mayAbort = mayEndAtTimeout && obstacle.isEmpty();
+        // A shutdown of the source is an obstacle, and brings a deadline that may come earlier.
         running.map(RunningMigration::timeout)
                 .filter(it -> obstacle.isPresent() && it.compareTo(timeout) < 0)
                 .ifPresent(it -> timeout = it);
         if (!mayAbort) return;
         blocked.update(now);
+        // A cancellation counts only if it was made after the migration began.
         urgentAbortReason =
                 AbortPolicy.isCancelled(migration, now)
                                 && !AbortPolicy.isCancelled(migration, before)
@@ -148,13 +157,15 @@ final class OutgoingMigration {
     Optional<MigrationProgress> update(Instant now) {
         Optional<Hypervisor.Copying> job = queryJob(now);
         if (aborted.isEmpty()) {
-            job.flatMap(it -> convergence.update(it, now)).ifPresent(this::allow);
+            job.flatMap(it -> convergence.update(it, now)).ifPresent(this::raiseAllowedPause);
             if (mayAbort) reasonToAbort(job, now).ifPresent(this::abort);
             else if (mayEndAtTimeout) outOfTime(job, now).ifPresent(this::abort);
         }
         return job.map(Hypervisor.Copying::progress);
     }
 
+    /// Returns the first reason that applies: a cancellation or blocked work, a guest that is too busy to ever finish, or
+    /// the approaching timeout. Blocked work may have to wait for the [#GRACE]; a cancellation does not.
     private Optional<AbortReason> reasonToAbort(Optional<Hypervisor.Copying> job, Instant now) {
         return urgentAbortReason
                 .or(() ->
@@ -190,7 +201,7 @@ final class OutgoingMigration {
         return problem;
     }
 
-    private void allow(Duration pause) {
+    private void raiseAllowedPause(Duration pause) {
         switch (hypervisor.allowPause(guest, pause)) {
             case Hypervisor.Accepted _ -> convergence.allowed(pause);
             case Hypervisor.Refused(var cause) ->
@@ -227,7 +238,7 @@ final class OutgoingMigration {
     /// Aborts the migration. The report is published first, so that the scheduler has it when the operation's result arrives. A
     /// refused abort is retried, because the agent may not have begun to copy yet.
     private void abort(AbortReason reason) {
-        reports.publish(reason.report(key));
+        reports.publish(reason.report(transitionKey));
         switch (hypervisor.abort(guest)) {
             case Hypervisor.Accepted _ -> {
                 aborted = Optional.of(reason);

@@ -15,6 +15,7 @@ import java.util.PriorityQueue;
 /// The estimated begin and end of each step of a transition, if each takes its usual time ([UsualDurations]).
 ///
 /// @param steps operations of resources, in the order in which they begin
+/// @param takes the duration of the whole transition
 record Timetable(List<TimedStep> steps, Duration takes) {
     /// @param begins after the beginning of the transition
     record TimedStep(Step step, Duration begins, Duration ends) {
@@ -49,7 +50,7 @@ record Timetable(List<TimedStep> steps, Duration takes) {
             TimedStep ended = underWay.poll();
             if (ended == null) return new Timetable(List.copyOf(steps), now);
             now = ended.ends();
-            limit.ended(ended.step(), true);
+            limit.ended(ended.step(), /* succeeded= */ true);
             run.confirm(ended.step().id());
         }
     }

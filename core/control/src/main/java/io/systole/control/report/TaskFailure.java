@@ -61,6 +61,7 @@ public record TaskFailure(Optional<NodeName> host, String task, String problem, 
         return task + " " + printable(problem) + " => " + printable(advice);
     }
 
+    /// Returns the text as one short line without double quotes, and without the `|` that separates the entries.
     private static String printable(String text) {
         String line = text.replace('"', '\'').replaceAll("[|\\s\\p{Cc}]+", " ");
         return line.length() > MAX_LENGTH ? line.substring(0, MAX_LENGTH) + "..." : line;

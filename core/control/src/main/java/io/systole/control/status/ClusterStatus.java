@@ -58,7 +58,7 @@ public record ClusterStatus(
 
     public static ClusterStatus of(
             Snapshot snapshot, ClusterView view, Map<String, MigrationProgress> migrations) {
-        return of(snapshot, view, migrations, Optional.empty());
+        return of(snapshot, view, migrations, /* earlier= */ Optional.empty());
     }
 
     /// @param earlier a status from the same view. If the cluster is settled, the earlier [Protection] is reused, which saves
@@ -104,7 +104,7 @@ public record ClusterStatus(
                 protection,
                 hosts,
                 resources,
-                List.of(),
+                /* troubles= */ List.of(),
                 observed.strays(),
                 observed.failedChecks(),
                 ClusterLoad.of(snapshot).loads(),
@@ -142,7 +142,7 @@ public record ClusterStatus(
                 .map(it ->
                         known.with(
                                 new TaskFailure(
-                                        Optional.empty(),
+                                        /* host= */ Optional.empty(),
                                         "reports",
                                         it,
                                         "Check `systemctl status pacemaker` on the host that answers.")))

@@ -32,6 +32,8 @@ final class HostLosses {
     private final List<HostFencing> fencing;
     private final List<MemoryShortage> shortages;
     private final Votes votes;
+
+    /// The resources that are promoted before the loss.
     private final List<String> promoted;
 
     /// @param resources the resources that must survive the loss of a host
@@ -93,6 +95,8 @@ final class HostLosses {
         else if (online.stream().anyMatch(host -> votes.without(List.of(host)).isTie()))
             unknown.add("whether the quorum would hold, because auto_tie_breaker decides");
         List<String> withoutHostList = FenceDevices.withoutHostList(snapshot.document());
+        // A host seems fenceable, but no fencing has proven that, and none of its devices lists the
+        // hosts that it reaches.
         if (fencing.stream()
                 .anyMatch(it ->
                         it.trouble().isEmpty()
@@ -120,9 +124,11 @@ final class HostLosses {
         // A tie is not counted as a loss of the quorum; `unknown()` reports it. The reset by SBD
         // depends on Corosync's two_node, so it is predicted only if Corosync has reported its
         // votes: two hosts may have a quorum device instead.
-        if ((!remainingVotes.isQuorum()
+        boolean losesQuorum =
+                !remainingVotes.isQuorum()
                         && !remainingVotes.isTie()
-                        && onQuorumLoss != QuorumLoss.IGNORE)
+                        && onQuorumLoss != QuorumLoss.IGNORE;
+        if (losesQuorum
                 || (snapshot.votes().isPresent()
                         && onQuorumLoss.resetsDespiteQuorum(remainingVotes)))
             return Optional.of(new HostLoss.NoQuorum(host));

@@ -88,7 +88,7 @@ public record HostStatus(
         return new HostStatus(
                 host,
                 toState(state),
-                state instanceof HostState.Off && mayShutDown,
+                /* safeToPowerOff= */ state instanceof HostState.Off && mayShutDown,
                 mayShutDown,
                 shutdown.flatMap(it -> ShutdownText.note(host, it)),
                 memory,

@@ -33,6 +33,8 @@ final class LossAssessor {
         this.snapshot = view.snapshot();
     }
 
+    /// Returns the first verdict that applies: a loss that would not be survived, a host that is off unexpectedly, hosts
+    /// with different schedulers, a drain, or else protected. A loss is *untried* if it was not simulated.
     Protection verdict() {
         var hostLosses = cluster.losses();
         List<HostLoss> losses = hostLosses.all();
@@ -68,7 +70,7 @@ final class LossAssessor {
         Optional<Protection> mixed = MixedSchedulers.of(snapshot);
         if (mixed.isPresent() && !isOnlyDrained) return mixed.get().withMayLose(mayLose);
         if (isOnlyDrained)
-            return inMaintenance(drained, mayLose.isEmpty() && drained.containsAll(untried))
+            return inMaintenance(drained, /* canLoseNoOther= */ mayLose.isEmpty() && drained.containsAll(untried))
                     .withMayLose(mayLose);
         var unknown = new ArrayList<>(hostLosses.unknown());
         if (snapshot.reports().fenceHistory().whyUnknown().isPresent())
@@ -94,8 +96,8 @@ final class LossAssessor {
                 Level.PROTECTED,
                 Urgency.USUAL,
                 reason,
-                Optional.empty(),
-                Optional.empty(),
+                /* remedy= */ Optional.empty(),
+                /* command= */ Optional.empty(),
                 mayLose,
                 List.copyOf(unknown));
     }
@@ -195,6 +197,8 @@ final class LossAssessor {
             parts.add(
                     "until %s back, the cluster can lose no other host"
                             .formatted(drained.size() == 1 ? "it is" : "they are"));
+        // If the drain belongs to a maintenance run, the next step is that of the run, not an
+        // `undrain`.
         if (MaintenanceRun.current(snapshot.document()).filter(drained::contains).isPresent()) {
             Optional<String> next = MaintenanceText.next(snapshot);
             if (next.isPresent() || RunOptions.of(snapshot.document()).hasCommand())

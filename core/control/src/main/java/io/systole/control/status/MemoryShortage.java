@@ -8,6 +8,9 @@ import java.util.List;
 
 /// A host whose VMs would not fit on the other hosts if it were lost. This is only reported if the scheduler does not count
 /// memory. Sizes are in MB.
+///
+/// @param wanted the memory of the host's VMs
+/// @param free the free memory of all other hosts that are in service
 public record MemoryShortage(NodeName host, long wanted, long free) {
 
     /// Whether the scheduler itself keeps hosts from being overfilled.

@@ -21,6 +21,8 @@ public final class WaitingText {
 
     /// Returns one message about the most important thing that is awaited, or empty if there is nothing to report.
     public static Optional<String> of(ClusterView view) {
+        // A settled cluster can only wait for a retry, or for a disk job that holds a VM on its
+        // host.
         if (view.isSettled())
             return view.nextTry()
                     .map("Waiting for the scheduler's next attempt, at %s."::formatted)

@@ -37,6 +37,8 @@ final class RemainingWork {
     private boolean concernsAll;
 
     private boolean hasQueuedMigration;
+
+    /// The last simulated plan.
     private final Schedule last;
 
     /// Returns empty if nothing counts as settled: while something is started, promoted or fenced, or if the simulation does not
@@ -79,6 +81,8 @@ final class RemainingWork {
     }
 
     private void add(Step step) {
+        // A fencing, or a step that the controller performs itself, such as a shutdown, makes
+        // everything busy.
         concernsAll |= step.kind() == Step.Kind.CLUSTER || step.isFencing();
         if (step.kind() != Step.Kind.RESOURCE) return;
         String resource = step.resource().orElseThrow().id();

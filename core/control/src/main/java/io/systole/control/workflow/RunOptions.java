@@ -115,6 +115,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
                 .toList();
     }
 
+    /// Records that these unhealthy VMs have paused the run.
     static Element pausingFor(Element document, List<String> vms) {
         return adding(document, UNHEALTHY, vms);
     }
@@ -170,6 +171,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
     /// @param drained the CIB in which the drain has begun
     static List<String> unaccepted(Snapshot cluster, NodeName host, Element drained) {
         var accepted = RunHostState.of(cluster.document(), host).flatMap(it -> it.list(ACCEPTED));
+        // A run without a list of accepted interruptions accepts all.
         if (accepted.isEmpty()) return List.of();
         List<String> notAccepted =
                 interrupted(cluster.with(drained)).stream()

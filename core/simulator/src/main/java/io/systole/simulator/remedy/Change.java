@@ -41,21 +41,26 @@ public sealed interface Change {
     /// Sets a meta-attribute of a resource.
     record Meta(String resource, String name, String value) implements Change {}
 
+    /// Sets a parameter of a resource's agent.
     record Parameter(String resource, String name, String value) implements Change {}
 
     /// @param id the id of the operation, which is created if there is none
     record Timeout(String resource, Task task, String id, String timeout) implements Change {}
 
+    /// Removes a cluster option.
     record WithoutOption(String name) implements Change {}
 
     record ResourceDefault(String name, String value) implements Change {}
 
+    /// Sets a cluster option.
     record Option(String name, String value) implements Change {}
 
     record WithoutConstraint(String id) implements Change {}
 
+    /// Gives a mandatory constraint a finite score.
     record FiniteScore(String id, Score score) implements Change {}
 
+    /// Makes an ordering optional.
     record OptionalOrder(String id) implements Change {}
 
     /// A colocation gets `with-rsc-role=Promoted`.
@@ -65,7 +70,9 @@ public sealed interface Change {
     record Location(String id, String resource, NodeName node, Score score, Role role)
             implements Change {}
 
-    /// A preference that is removed again when the resource has arrived.
+    /// Moves a resource to a node, by a preference that is removed again when the resource has arrived.
+    ///
+    /// @param isLive false if the resource is to move by stop and start
     record Move(String resource, NodeName node, boolean isLive) implements Change {}
 
     /// Clears failures. A resource whose last operation has failed is assumed to be stopped.
@@ -74,6 +81,7 @@ public sealed interface Change {
     /// Sets a node attribute.
     record Attribute(NodeName node, String name, String value) implements Change {}
 
+    /// Sets a value of a node's utilization.
     record Capacity(NodeName node, String name, long amount) implements Change {}
 
     /// Gives the nodes unlimited capacity, in place of values that only the administrator knows.

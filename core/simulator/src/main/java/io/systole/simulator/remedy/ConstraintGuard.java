@@ -12,6 +12,11 @@ import java.util.stream.Collectors;
 
 /// Rejects remedies that would break a colocation, lift a ban that they don't target, or override the scores set by programs such
 /// as agents. This part of [RemedyFilter] compares the effects of the constraints with and without the remedies.
+///
+/// A *program* is anything but the administrator that gives scores: a resource agent or fence handler through a node
+/// attribute, a health agent, or DRBD.
+///
+/// @param original the effects without the remedies
 record ConstraintGuard(
         ConfiguredIds configured, ConstraintEffects original, List<Remedy> remedies) {
     boolean rejects(ConstraintEffects simulated) {
@@ -20,6 +25,7 @@ record ConstraintGuard(
                 || overridesProgram(simulated);
     }
 
+    /// Whether a ban or an attribute-based location has disappeared, although the remedies may not lift it.
     private boolean liftsOtherBan(ConstraintEffects simulated) {
         Set<List<Object>> kept =
                 simulated.locations().stream()
@@ -41,8 +47,9 @@ record ConstraintGuard(
         return remedies.stream().anyMatch(Remedy::isRepair);
     }
 
-    /// Whether the remedies break or remove a colocation. An optional colocation counts only if it was met. A mandatory
-    /// colocation may be relaxed only if it keeps resources apart.
+    /// Whether the remedies break or remove a colocation. An optional colocation counts only if it was met, a mandatory one
+    /// also if it was idle because a resource did not run. The exception is a colocation with -INFINITY that a remedy
+    /// itself changes: relaxing that is the purpose of the remedy.
     private boolean breaksColocation(ConstraintEffects simulated) {
         var states = new HashMap<List<Object>, ConstraintEffects.State>();
         for (var it : simulated.colocations()) states.put(key(it), it.after());
@@ -85,6 +92,7 @@ record ConstraintGuard(
                         after.getOrDefault(it.getKey(), Score.ZERO).compareTo(it.getValue()) < 0);
     }
 
+    /// Returns for each resource the sum of the scores that programs give to the nodes on which it ends up.
     private static Map<String, Score> programScores(ConstraintEffects effects) {
         var scores = new LinkedHashMap<String, Score>();
         for (var it : effects.locations())

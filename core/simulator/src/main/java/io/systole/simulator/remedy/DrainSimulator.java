@@ -55,13 +55,15 @@ final class DrainSimulator {
         this.mostHosts = Math.max(1, MOST_TRIED / Math.max(1, plan.outcomes().size()));
     }
 
+    /// Returns the number of hosts whose drain the budget leaves out.
     int untriedHosts() {
         return Math.max(0, hosts.size() - mostHosts);
     }
 
     /// Whether the remedy makes the drain of some host worse. Resources that run only thanks to the remedy do not count.
     ///
-    /// @param likely  the hosts to begin with
+    /// @param tried   the plan with the remedy
+    /// @param likely  the hosts to simulate first, because the budget may not cover all
     /// @param mayHold whether the remedy is meant to keep a resource on its host, because the drain would leave it stopped
     boolean worsens(Schedule tried, List<NodeName> likely, boolean mayHold) {
         Schedule changed = new TransitionForecast(tried).last();
@@ -77,7 +79,10 @@ final class DrainSimulator {
         if (withRemedy.isClean()) return false;
         Drain before = drainsWithoutRemedy.computeIfAbsent(host, _ -> drain(idlePlan(), host));
         Set<String> running = active(idlePlan(), _ -> true);
+        // A resource on a lost host is down whatever the remedy does.
         Set<String> reachable = active(idlePlan(), it -> !idlePlan().explanation().isLost(it));
+        // A running resource stays on the host. That is acceptable if the remedy is meant to hold,
+        // and holds a resource that the drain would otherwise leave down.
         boolean blocks =
                 !Collections.disjoint(withRemedy.remaining(), running)
                         && !(mayHold

@@ -36,6 +36,7 @@ public final class GraphXml {
         close(0, "transition_graph");
     }
 
+    /// Writes a synapse, which is one step together with the steps that it waits for, its inputs.
     private void synapse(Synapse synapse, Map<Integer, Step> steps) {
         begin(1, "synapse");
         attribute("id", Integer.toString(synapse.id()));
@@ -55,11 +56,11 @@ public final class GraphXml {
         close(1, "synapse");
     }
 
-    private void trigger(Map<Integer, Step> steps, int input, Synapse of) {
+    private void trigger(Map<Integer, Step> steps, int input, Synapse waiting) {
         var step = steps.get(input);
         if (step == null)
             throw new IllegalArgumentException(
-                    "synapse " + of.id() + " waits for step " + input + ", which is not there");
+                    "synapse " + waiting.id() + " waits for step " + input + ", which is not there");
         open(3, "trigger");
         beginStep(4, step);
         endEmpty();
@@ -98,6 +99,7 @@ public final class GraphXml {
     /// Writes what a step and a reference to it have in common.
     private void beginStep(int depth, Step step) {
         begin(depth, elementOf(step));
+        // Pacemaker marks the deletion of a history with this attribute.
         if (step.operation().equals(Task.FORGET_HISTORY)) attribute("mode", "cib");
         attribute("id", Integer.toString(step.id()));
         attribute("operation", step.operation().toString());

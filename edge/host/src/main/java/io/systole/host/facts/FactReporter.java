@@ -54,10 +54,17 @@ public final class FactReporter {
     private final DefectFinder defects;
     private final StrayFinder strays;
     private final JobFinder jobs = new JobFinder();
+
+    /// When the files are checked next. Both schedules poll once after a `request`, and often for a while after an `alert`.
+    /// The argument is the interval after an alert.
     private final PollSchedule fileSchedule = new PollSchedule(Duration.ofSeconds(2));
     private final PollSchedule domainSchedule = new PollSchedule(Duration.ZERO);
     private Element lastCib = Element.of("cib");
+
+    /// The events in `lastCib` that call for a poll. See [#noticeTriggers].
     private Set<String> triggers = Set.of();
+
+    /// The names of the running and paused domains, by the last poll.
     private Set<String> domains = Set.of();
     private List<HostFact> logged = List.of();
     private boolean hasCheckedFiles;
@@ -164,6 +171,7 @@ public final class FactReporter {
         triggers = present;
     }
 
+    /// Takes the result of a poll of the domains, and publishes the facts.
     private synchronized void listed(
             Snapshot before, Map<Guest, GuestName> names, Map<String, StrayFinder.State> found) {
         Snapshot now = cluster.get();

@@ -23,6 +23,8 @@ public record HypervisorLoad(List<Vm> vms, Optional<Machine> machine) {
     /// @param lacksOwnMemory whether `other` leaves out the memory of Domain-0, which has all that no guest needs
     public record Machine(Amount capacity, Counter other, boolean lacksOwnMemory) {}
 
+    /// Returns a line `vm CPU MEMORY RESIDENT RESOURCE DOMAIN` for each VM, and under Xen a line `machine CPU MEMORY CORES
+    /// TOTAL-MEMORY LACKS-OWN-MEMORY`. [#parse] reads them.
     public List<String> format() {
         var lines = new ArrayList<String>();
         for (Vm it : vms)

@@ -76,7 +76,7 @@ final class SavedState implements Closeable {
     }
 
     static SavedState openOrCreate(Path top, String uuid) throws IOException {
-        return open(top, uuid, true, new OwnerCheck())
+        return open(top, uuid, /* creates= */ true, new OwnerCheck())
                 .orElseThrow(() -> new NoSuchFileException(top.resolve(uuid).toString()));
     }
 
@@ -101,7 +101,8 @@ final class SavedState implements Closeable {
         return RESET.equals(manifest.get(file.name() + STATUS));
     }
 
-    /// Returns whether a local file holds the state that the operator has given up.
+    /// Returns whether a local file holds the state that the operator has given up: the state is reset, and the file is not
+    /// newer than the manifest, which recorded the reset.
     boolean isResetAfter(StateFile file, PosixFileAttributes local) throws IOException {
         return isReset(file)
                 && directory
@@ -140,12 +141,12 @@ final class SavedState implements Closeable {
     /// Returns the format of the copy. That of a TPM is in the manifest; UEFI variables in qcow2 begin with the bytes
     /// `QFI`.
     private StateFormat format(StateFile file) throws IOException {
-        if (file.isTpm()) return new StateFormat(manifest.getOrDefault("tpm.format", ""), "", "");
+        if (file.isTpm()) return new StateFormat(manifest.getOrDefault("tpm.format", ""), /* firmware= */ "", /* template= */ "");
         byte[] magic = directory.head(file.name(), 3);
         boolean isQcow2 =
                 magic.length == 3 && magic[0] == 'Q' && magic[1] == 'F' && magic[2] == 'I';
         return new StateFormat(
-                isQcow2 ? "qcow2" : "raw", manifest.getOrDefault("nvram.firmware", ""), "");
+                isQcow2 ? "qcow2" : "raw", manifest.getOrDefault("nvram.firmware", ""), /* template= */ "");
     }
 
     /// Returns whether the domain's firmware may accept the saved variables. Another firmware than the one that wrote them

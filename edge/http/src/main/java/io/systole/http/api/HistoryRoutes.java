@@ -34,6 +34,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// The API routes for the cluster's history: past moves, decisions with their reasons, and the journal.
+///
+/// @param questions runs the queries, and caches their results
 record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
     private static final int USUAL_LIMIT = 50;
     private static final int HIGHEST_LIMIT = 500;

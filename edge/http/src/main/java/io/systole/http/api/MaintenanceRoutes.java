@@ -26,6 +26,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// The API routes that begin, show and control a maintenance run, in which one host after the other is drained and refilled.
+///
+/// @param operated returns the cluster as a certain user operates it
 record MaintenanceRoutes(
         ClusterFeed feed, RequestSubmitter changes, Function<User, OperatedCluster> operated) {
     private static final String PATH = "/v1/maintenance";
@@ -33,7 +35,7 @@ record MaintenanceRoutes(
 
     /// The options of a run that begins or resumes here: no reboots, no work command, and no `systole` command that drives
     /// it.
-    private static final RunOptions NO_OPTIONS = new RunOptions(false, false, false);
+    private static final RunOptions NO_OPTIONS = new RunOptions(/* reboots= */ false, /* hasWork= */ false, /* hasCommand= */ false);
 
     /// The body of `POST /v1/maintenance`.
     ///
@@ -227,7 +229,7 @@ record MaintenanceRoutes(
                         List.of(
                                 host.orElseThrow(() ->
                                         RequestSubmitter.refusal("No host is being worked on."))),
-                        false),
+                        /* isAlone= */ false),
                 Outages.ACCEPTED);
         return new Accepted(PATH);
     }

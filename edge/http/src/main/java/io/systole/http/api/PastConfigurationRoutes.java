@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The API routes that list past configurations, return one as XML, and roll back to it.
+///
+/// @param questions runs the queries, and caches their results
 record PastConfigurationRoutes(
         ClusterFeed feed, PastCibs past, QueryExecutor questions, RequestSubmitter changes) {
     private static final String PATH = "/v1/configurations";
@@ -115,7 +117,8 @@ record PastConfigurationRoutes(
 
     /// Returns the past CIB with this configuration number, including its secrets.
     Optional<Element> document(String number) {
-        ConfigurationHistory history = read(Optional.empty(), Disclosure.MASKED);
+        // The masking applies only to the descriptions of the changes, which are not used here.
+        ConfigurationHistory history = read(/* from= */ Optional.empty(), Disclosure.MASKED);
         return history.find(number).map(history::document);
     }
 

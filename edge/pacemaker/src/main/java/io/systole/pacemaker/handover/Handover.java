@@ -45,6 +45,8 @@ public final class Handover {
     private static final int ANNOUNCEMENT_SECONDS = 70;
 
     private final PacemakerTools cluster;
+
+    /// Switches the scheduler program on this host.
     private final SchedulerSwitch local;
     private final HandoverForecaster forecaster;
     private final HandoverWait waiting;
@@ -104,7 +106,7 @@ public final class Handover {
                             + " /etc/default/systole: PACEMAKER_SCHEDULERD=PATH");
         Optional<SchedulerStatus> before = beginIfRunning(approval);
         if (before.isEmpty()) {
-            if (approval == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
+            if (approval == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, /* needsConsent= */ false);
             local.tryOut();
             mayHaveChanged = true;
             local.useSystole();
@@ -167,7 +169,7 @@ public final class Handover {
         if (program != Program.SYSTOLE && !isRunning)
             return new Done("Pacemaker's own scheduler is the one of this host already.");
         if (before.isEmpty()) {
-            if (approval == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
+            if (approval == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, /* needsConsent= */ false);
             mayHaveChanged = true;
             local.useStock();
             return new Done(
@@ -253,7 +255,7 @@ public final class Handover {
         // Check even if the policy is set already: a host with the stock scheduler may have joined
         // since.
         if (policy == Policy.CONTINUITY && approval != Approval.PLAN_ONLY) {
-            var refusal = hostWithoutSystole(before, approval == Approval.GIVEN || isSet);
+            var refusal = hostWithoutSystole(before, /* acceptsOfflineHosts= */ approval == Approval.GIVEN || isSet);
             if (refusal.isPresent()) return refusal.get();
         }
         if (isSet) return new Done("The policy is %s already.".formatted(policy));

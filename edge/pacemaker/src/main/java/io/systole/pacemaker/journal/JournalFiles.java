@@ -42,6 +42,7 @@ record JournalFiles(Path directory) {
         return new TreeMap<>(all.subMap(first == null ? from : first, true, until, true));
     }
 
+    /// Deletes the files that begin before `limit`.
     void forgetBefore(Instant limit) throws IOException {
         for (Path old : all().headMap(limit).values()) Files.deleteIfExists(old);
     }

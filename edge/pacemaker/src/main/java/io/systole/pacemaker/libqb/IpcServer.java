@@ -83,7 +83,7 @@ public final class IpcServer {
                     (MemorySegment)
                             CREATE.invokeExact(
                                     arena.allocateFrom(name),
-                                    0,
+                                    /* service id */ 0,
                                     transport.number,
                                     serviceHandlers());
             if (service.equals(MemorySegment.NULL))

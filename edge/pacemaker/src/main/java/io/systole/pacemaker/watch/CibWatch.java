@@ -58,7 +58,7 @@ public final class CibWatch implements AutoCloseable {
 
     /// @param listener gets each update in turn. It must return soon: a client that is far behind is disconnected
     public static CibWatch start(String service, Consumer<CibUpdate> listener) {
-        return start(service, Optional.empty(), listener);
+        return start(service, /* installed= */ Optional.empty(), listener);
     }
 
     /// @param installed the release of Pacemaker, which saves an attempt with the wrong header layout
@@ -158,7 +158,7 @@ public final class CibWatch implements AutoCloseable {
         var copy = new CibCopy(connection.document());
         problem = Optional.empty();
         manager = Manager.PRESENT;
-        notifyListeners(new CibUpdate(copy.document(), Optional.empty()));
+        notifyListeners(new CibUpdate(copy.document(), /* patch= */ Optional.empty()));
         return copy;
     }
 
