@@ -17,6 +17,7 @@ import java.util.TreeMap;
 /// Each change of an attribute causes a new scheduler request, so only differences are written, and only while the cluster is
 /// idle, when no transition can be aborted.
 record PublishedAttributes(NodeAttributes attributes) {
+    /// With a resource id, names the attribute that says why the resource is held: `stays-web`.
     private static final String PREFIX = "stays-";
 
     private record Place(String node, String attribute) implements Comparable<Place> {
@@ -28,6 +29,8 @@ record PublishedAttributes(NodeAttributes attributes) {
     }
 
     /// @param document the current CIB, with the attributes that were written before
+    /// @param rest the held resources and the unconfirmed failures of the idle cluster
+    /// @param notice is published on the DC
     void publish(Element document, DaemonDecision.AtRest rest, Optional<SchedulerNotice> notice) {
         correctFailCounts(rest.alarms());
         var published = published(document);

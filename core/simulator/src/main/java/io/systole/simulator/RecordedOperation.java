@@ -19,12 +19,14 @@ import java.util.Optional;
 /// @param extra   further attributes, after the others
 public record RecordedOperation(
         OperationKey key, AgentName agent, Optional<String> entryId, Map<String, String> extra) {
+    /// The earlier name of the operation that [Task#RELOAD] stands for.
     private static final TaskName OLD_RELOAD = TaskName.of("reload");
 
     static RecordedOperation of(OperationKey key, AgentName agent) {
         return new RecordedOperation(
                 key,
                 agent,
+                // A migration gets an entry of its own, named after its key.
                 key.task().isMigration() ? Optional.of(key.toString()) : Optional.empty(),
                 Map.of());
     }
@@ -67,6 +69,8 @@ public record RecordedOperation(
     }
 
     /// Returns the history entries for a result. Each replaces an existing entry with the same id.
+    ///
+    /// @param call the number of the operation on its node (`call-id`)
     public List<Element> entries(
             String node, TransitionKey transition, long call, AgentResult result) {
         boolean isPending = result.status() == ExecutionStatus.PENDING;

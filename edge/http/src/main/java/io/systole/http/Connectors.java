@@ -54,6 +54,7 @@ final class Connectors {
     }
 
     private static AbstractConnector loopback(int port, Server server, HttpConfiguration http) {
+        // Each connector has one acceptor thread and one selector thread.
         var connector = new ServerConnector(server, 1, 1, new HttpConnectionFactory(http));
         connector.setAcceptedSendBufferSize(SEND_BUFFER);
         connector.setHost("127.0.0.1");
@@ -78,7 +79,8 @@ final class Connectors {
         // The daemon of another host signs in with its certificate, which may have hundreds of
         // names.
         secure.setRequestHeaderSize(32 * 1024);
-        // Certificates name the cluster or the host; people also call by address.
+        // Don't check the host name (SNI): certificates name the cluster or the host, but people
+        // also connect by address.
         secure.addCustomizer(new SecureRequestCustomizer(false));
         var ssl = new SslContextFactory.Server();
         ssl.setKeyStore(tls.certificate());

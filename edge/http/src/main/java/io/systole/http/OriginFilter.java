@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 /// Refuses requests that another web site sends through the user's browser: cross-site request forgery and DNS rebinding.
 final class OriginFilter {
+    /// The methods that change nothing, and so are allowed from any origin.
     private static final Set<String> HARMLESS = Set.of("GET", "HEAD");
 
     /// Matches the names of the loopback interface, with or without a port.
@@ -26,6 +27,8 @@ final class OriginFilter {
             throw Refusal.of(421, "Wrong name", "This server is called localhost.");
         if (HARMLESS.contains(context.method().name())) return;
         String origin = Optional.ofNullable(context.header("Origin")).orElse("");
+        // Browsers send Origin with each change. Clients without it, such as curl, are no risk
+        // here.
         if (!origin.isEmpty() && !origin.replaceFirst("^https?://", "").equals(host))
             throw Refusal.of(
                     403,

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 /// Simulates the transient node attributes that resource agents set: promotion scores, node health, and attributes that rules
 /// test, such as `pingd`. A host that is up has the values from the CIB with which the simulation began.
 final class AgentAttributes {
+    /// The prefix of the attribute that holds a resource's promotion score.
     static final String SCORE = "master-";
 
     private final Element original;
@@ -55,8 +56,9 @@ final class AgentAttributes {
                 || name.startsWith("#health");
     }
 
-    /// Returns the promotion score that an agent sets when it starts. It is empty if the host was online in the original
-    /// CIB, and that CIB has scores for the resource: the host then keeps the score it had, if any.
+    /// Returns the promotion score that an agent sets when it starts: an arbitrary positive one, which makes the instance
+    /// promotable. It is empty if the host was online in the original CIB, and that CIB has scores for the resource: the
+    /// host then keeps the score it had, if any.
     Optional<String> promotionScore(NodeName host, String resource) {
         boolean isKnown =
                 CibValues.isOnline(original, host)

@@ -12,12 +12,15 @@ public final class ExitCodes {
     /// With `--plan`: something would change, without an outage.
     public static final int LIVE = 10;
 
+    /// Something would be interrupted, and there is no consent to that.
     public static final int OUTAGE = 11;
+    /// A host can't be emptied, or the request can't work.
     public static final int BLOCKED = 12;
 
     /// A drained host must not be shut down, because the quorum needs it, or may need it.
     public static final int MUST_STAY_ON = 13;
 
+    /// The service check of a VM has not passed.
     public static final int UNHEALTHY = 14;
 
     /// The descriptions for commands that change nothing.
@@ -70,6 +73,7 @@ public final class ExitCodes {
                                 "11:something would be interrupted or leave its pin, and --yes is missing",
                                 "12:a host can't be emptied, or a VM can't leave",
                                 "14:the check of a VM's service has not passed"));
+        // Add the codes of a query except 0, and keep the list sorted: 75 comes before 77.
         codes.addAll(QUERY.subList(1, QUERY.size()));
         codes.add(codes.size() - 1, "75:timed out while still in progress");
         return List.copyOf(codes);

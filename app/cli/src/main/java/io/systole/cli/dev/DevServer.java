@@ -29,12 +29,13 @@ public final class DevServer implements AutoCloseable {
                 ApiServer.start(
                         new ServedCluster(
                                 cluster,
-                                cluster,
-                                named -> named.orElse(Policy.CONTINUITY),
+                                /* time= */ cluster,
+                                /* policy= */ named -> named.orElse(Policy.CONTINUITY),
                                 recentCibs,
-                                title,
-                                Optional::empty),
+                                /* name= */ title,
+                                /* host= */ Optional::empty),
                         List.of(new Listener.Loopback(port)),
+                        // Nobody signs in on the loopback port, so no password is valid.
                         Authenticator.REJECT_ALL);
         cluster.begin();
     }

@@ -12,6 +12,7 @@ import java.util.Optional;
 
 /// The default scenario of `systole dev`: the hosts boot, and then a maintenance run drains and refills each in turn.
 final class MaintenanceDemo {
+    /// The simulated time after which the demo gives up.
     private static final Duration LONGEST = Duration.ofHours(12);
 
     /// How the demo or an interactive session ended.
@@ -52,7 +53,7 @@ final class MaintenanceDemo {
     /// Starts, continues or ends the demo. Call it after each event.
     void advance() {
         if (dev.now().isAfter(deadline)) {
-            ending = Optional.of(new Ending(blocked, false));
+            ending = Optional.of(new Ending(blocked, /* isSettled= */ false));
             return;
         }
         if (!dev.isIdle()) return;
@@ -64,7 +65,7 @@ final class MaintenanceDemo {
         }
         // The cluster is idle, so the run is either complete or stuck at its current host.
         Optional<NodeName> current = MaintenanceRun.current(dev.cluster().document());
-        if (current.isEmpty()) ending = Optional.of(new Ending(blocked, true));
+        if (current.isEmpty()) ending = Optional.of(new Ending(blocked, /* isSettled= */ true));
         else skip(current.get());
     }
 

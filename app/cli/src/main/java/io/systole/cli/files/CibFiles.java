@@ -86,6 +86,7 @@ public final class CibFiles {
                 XmlTreeReader.parse(new ByteArrayInputStream(text.bytes()), text.name(), limits);
         if (parsed instanceof XmlTreeReader.Parsed.Tree(var root)
                 && CibReader.refusals(root, text.name()).isEmpty()) return root;
+        // The user may have given another kind of file; then say what it is.
         var other = WrongInputDetector.recognise(text);
         if (other.isPresent()) throw new Failure(Failure.CONFIGURATION, other.get().toString());
         return switch (parsed) {

@@ -35,6 +35,7 @@ public final class AuditText {
         int number = 0;
         for (Finding danger : dangers) DiagnosisText.add(text, ++number, danger, display);
         if (!dangers.isEmpty()) text.verbatim("\n");
+        // There are no trials if the cluster can't recover anything, as without quorum.
         if (audit.trials().isEmpty() && audit.absent().isEmpty())
             return text.paragraph(
                             "Drains and host failures were not simulated: as it is, the cluster recovers nothing.")
@@ -88,7 +89,8 @@ public final class AuditText {
         return found + (count == 1 ? ": " : ". At worst, ") + worst + ".";
     }
 
-    /// Returns how many outages the policy `continuity` would prevent; 0 if more resources could not leave their host under it.
+    /// Returns how many unexpected outages (`surprises`) the policy `continuity` would prevent; 0 if more resources could
+    /// not leave their host (`stays`) under it.
     private static int prevented(Audit audit) {
         return count(audit, Policy.CONTINUITY, EventImpact::stays)
                         > count(audit, audit.policy(), EventImpact::stays)
@@ -111,6 +113,7 @@ public final class AuditText {
         problem.fix()
                 .ifPresent(tried -> {
                     Fix fix = tried.fix();
+                    // The fix may avoid only some of the problem's outages.
                     String part =
                             tried.avoided() == tried.of()
                                     ? ""

@@ -38,12 +38,14 @@ public final class BalanceCommand extends ClusterCommand {
     public Integer call() throws InterruptedException {
         var cluster = connect();
         cluster.cluster().repeatPrechecks();
-        BalancePlan plan = BalancePlan.of(cluster.view(), BalancePlan.MOST_MOVES, Set.of());
+        BalancePlan plan = BalancePlan.of(cluster.view(), BalancePlan.MOST_MOVES, /* moved= */ Set.of());
         var execution = new RequestExecution(cluster, change, this);
+        // With --plan and JSON or YAML, the data replaces these lines.
         if (!change.plan.isGiven() || !change.format.isData())
             plan.lines().forEach(execution::print);
         if (change.plan.isGiven())
             return finish(plan, plan.moves().isEmpty() ? CommandLine.ExitCode.OK : ExitCodes.LIVE);
+        // The JSON or YAML output has the moves that were made, and the load after them.
         var made = new ArrayList<BalanceMove>();
         int exitCode = move(cluster, execution, plan, made);
         return finish(
@@ -73,7 +75,7 @@ public final class BalanceCommand extends ClusterCommand {
                 throw new Failure(Failure.TIMEOUT, "Timed out. No further VM is moved.");
             ClusterView view = cluster.view();
             Optional<BalanceMove> next =
-                    BalancePlan.of(view, 1, moved).moves().stream().findFirst();
+                    BalancePlan.of(view, /* mostMoves= */ 1, moved).moves().stream().findFirst();
             if (next.isEmpty()) break;
             BalanceMove move = next.get();
             if (!move.equals(plan.moves().get(i)))

@@ -62,6 +62,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
         this.standardOut = command.out();
         this.out = options.format.isData() ? command.err() : command.out();
         this.watcher = new ProgressWatcher(cluster, this::print);
+        // A change that would break a running migration waits for it, instead of being refused.
         cluster.setPatience(this::awaitMigrations);
     }
 
@@ -74,11 +75,12 @@ public final class RequestExecution implements RequestSubmission.Requester {
         default void afterChange() throws InterruptedException {}
     }
 
-    public int run(Request request, Steps own) throws InterruptedException {
-        steps = own;
+    public int run(Request request, Steps commandSteps) throws InterruptedException {
+        steps = commandSteps;
         return run(request);
     }
 
+    /// Executes the request, or only shows its plan with `--plan`, and returns the exit code.
     public int run(Request request) throws InterruptedException {
         if (options.plan.isGiven()) return showPlan(request);
         Instant deadline = options.deadline(cluster.now());
@@ -150,6 +152,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
 
     // ---- The change.
 
+    /// Makes the plan, and prints it unless it is refused or the operator has seen the same text already.
     @Override
     public Checked plan(Supplier<Checked> planning) {
         Checked checked = planning.get();
@@ -255,7 +258,8 @@ public final class RequestExecution implements RequestSubmission.Requester {
                             yield Failure.TIMEOUT;
                         }
                     };
-            return withFailedChecks(exitCode, request.needsPrechecks());
+            // A request that migrates VMs also reports those that were unhealthy before.
+            return withFailedChecks(exitCode, /* withEarlier= */ request.needsPrechecks());
         }
     }
 

@@ -73,7 +73,7 @@ public final class ReviewCommand extends Command {
         var text = new ReviewText(sentences);
         print(
                 show.given()
-                        .map(number -> one(report.review(), number, text))
+                        .map(number -> renderInterruption(report.review(), number, text))
                         .orElseGet(() ->
                                 layout.render(
                                         () -> ReviewJson.of(report), () -> text.all(report))));
@@ -81,7 +81,7 @@ public final class ReviewCommand extends Command {
         return CommandLine.ExitCode.OK;
     }
 
-    private String one(Review review, int number, ReviewText text) {
+    private String renderInterruption(Review review, int number, ReviewText text) {
         var all = review.interruptions();
         if (number < 1 || number > all.size())
             throw new Failure(

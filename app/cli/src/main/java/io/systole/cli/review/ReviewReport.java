@@ -8,6 +8,8 @@ import java.util.Optional;
 /// The result of `systole review`: the interruptions, the problems with the files, and the comparison with Pacemaker.
 ///
 /// @param copies the number of files that duplicate another input
+/// @param flaws the problems with the input files
+/// @param comparison present only with `--compare`
 public record ReviewReport(
         Review review, int copies, List<InputProblem> flaws, Optional<Comparison> comparison) {
     /// The result of `--compare`.

@@ -22,12 +22,12 @@ public final class AuditWorkers implements Audit.Workers {
     public <T> List<T> all(Audit.Stage stage, List<Supplier<T>> work) {
         if (work.isEmpty()) return List.of();
         done = 0;
-        advance(stage, 0, work.size());
+        advance(stage, /* by= */ 0, work.size());
         try {
             return work.parallelStream()
                     .map(task -> {
                         T result = task.get();
-                        advance(stage, 1, work.size());
+                        advance(stage, /* by= */ 1, work.size());
                         return result;
                     })
                     .toList();

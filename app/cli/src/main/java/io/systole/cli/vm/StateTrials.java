@@ -26,6 +26,8 @@ final class StateTrials {
     Optional<String> hookObstacle() {
         return failure(run(new Call(Verb.TRY_HOOK, ""), hosts.online()), "libvirt's hook fails")
                 .map(it ->
+                        // This phrase in the error means that the host has denied the hook's
+                        // execution.
                         it.contains("may not run")
                                 ? it
                                         + " Other guests are not affected. The audit log or `journalctl -k` there shows what AppArmor or SELinux has denied: allow that."
@@ -34,6 +36,8 @@ final class StateTrials {
 
     /// Returns why these hosts can't share a directory for state copies, as sentences.
     Optional<String> directoryObstacle(String directory, List<NodeName> users) {
+        // Each host replies with the owner that root's files get there, which NFS may map to
+        // another user.
         Map<NodeName, Reply> owners = run(new Call(Verb.TRY_STATE_DIRECTORY, directory), users);
         Optional<String> failure = failure(owners, "its directory can't be used");
         if (failure.isPresent() || owners.values().stream().distinct().count() <= 1) return failure;

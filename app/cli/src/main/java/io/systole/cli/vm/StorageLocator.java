@@ -51,11 +51,13 @@ final class StorageLocator {
                         it.role() != HostUse.Role.BRIDGE && it.role() != HostUse.Role.HOST_DISK)
                 .map(HostUse::source)
                 .flatMap(it ->
+                        // Only an absolute path below a directory other than the root.
                         it.matches("/.+/.+")
                                 ? Stream.of(it, StorageResources.directory(it))
                                 : Stream.of(it));
     }
 
+    /// Returns the storage as one host sees it, from the replies that the constructor has collected.
     StorageResources.OnHost on(NodeName host) {
         return resources.on(path ->
                 PathLocation.of(TargetHosts.reply(locations, host, new Call(Verb.LOCATE, path))));
@@ -87,6 +89,7 @@ final class StorageLocator {
 
     /// Returns the resources that provide the VM's files. Optional images count too, because QEMU keeps their storage busy.
     ///
+    /// @param home the host from whose view the paths are resolved
     /// @throws Failure if another host could not use a required file, unless `isForced` is set
     List<String> resources(String vm, List<HostUse> uses, NodeName home, boolean isForced) {
         for (HostUse use : uses)

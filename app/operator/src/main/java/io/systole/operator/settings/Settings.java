@@ -18,11 +18,12 @@ public record Settings(
     /// The default port of `systoled`.
     public static final int PORT = 7410;
 
+    /// The defaults, for what the file does not set.
     static final Settings USUAL =
             new Settings(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), PORT),
-                    Optional.empty(),
-                    Period.ofDays(90));
+                    /* certificate= */ Optional.empty(),
+                    /* keptHistory= */ Period.ofDays(90));
 
     /// A certificate with its chain, and its key.
     public record PemFiles(Path certificate, Path key) {}

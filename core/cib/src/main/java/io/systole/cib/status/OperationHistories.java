@@ -18,7 +18,9 @@ import java.util.Set;
 
 /// An index of the operation histories in a CIB's status, by resource and node. It does not interpret them. Not thread-safe.
 public final class OperationHistories {
+    /// The `node_state` elements by node name. A name may have several.
     private final Map<String, List<NodeState>> states = new LinkedHashMap<>();
+    /// The entries by node and resource. A node is indexed on first use.
     private final Map<String, Map<String, List<HistoryEntry>>> entries = new HashMap<>();
 
     private final Map<String, List<RecordedMigration>> migrations = new LinkedHashMap<>();
@@ -41,11 +43,11 @@ public final class OperationHistories {
                         .map(it ->
                                 new NodeState(
                                         it.attributes(),
-                                        List.of(),
-                                        List.of(),
+                                        /* transientAttributes= */ List.of(),
+                                        /* transientUtilization= */ List.of(),
                                         ResourceHistory.in(it)))
                         .toList();
-        return new OperationHistories(new Status(nodes, List.of()));
+        return new OperationHistories(new Status(nodes, /* tickets= */ List.of()));
     }
 
     private void indexResults(NodeState state, ResourceHistory history) {

@@ -36,8 +36,8 @@ public record RecordedMigration(
         return entry.hasFailed();
     }
 
-    /// Whether the policy `continuity` has planned the migration. The cluster option `scheduling-policy` doesn't prove that,
-    /// because Pacemaker's scheduler ignores the option.
+    /// Whether the policy `continuity` has planned the migration, as a note in its step number shows. The cluster option
+    /// `scheduling-policy` doesn't prove that, because Pacemaker's scheduler ignores the option.
     public boolean isPlannedByContinuity() {
         return entry.note() instanceof StepNumber.Note.MigrationFailures;
     }
@@ -83,10 +83,12 @@ public record RecordedMigration(
         return route.map(it -> it.target().value()).orElse(host);
     }
 
+    /// Whether the node is known to be the source. Without a route, that is known only of a departure's own host.
     public boolean leaves(String node) {
         return (namesBothNodes() || isDeparture()) && source().equalsIgnoreCase(node);
     }
 
+    /// Whether the node is known to be the target. Without a route, that is known only of an arrival's own host.
     public boolean goesTo(String node) {
         return (namesBothNodes() || !isDeparture()) && target().equalsIgnoreCase(node);
     }

@@ -45,6 +45,7 @@ final class XmlText {
     private Span span(Element element) {
         int index = root.selfAndDescendants().toList().indexOf(element);
         Matcher tag = MARKUP.matcher(text);
+        // Skip to the start tag with this index, then to the end tag that matches it.
         while (tag.find()) if ("".equals(tag.group(1)) && index-- == 0) break;
         int start = tag.start();
         int content = tag.end();
@@ -89,6 +90,7 @@ final class XmlText {
                 : inserting(parent.children().getLast(), child);
     }
 
+    /// Sets an attribute of the element.
     XmlText with(Element element, String name, String value) {
         Span span = span(element);
         Matcher attribute = ATTRIBUTE.matcher(text).region(span.start, span.content);

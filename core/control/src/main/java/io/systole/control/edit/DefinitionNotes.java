@@ -31,7 +31,7 @@ public record DefinitionNotes(
 
     /// An edit of one device in the definition, which the running guest gets only at its next start.
     ///
-    /// @param device as `DeviceChange` names it
+    /// @param device the name of the edited device, as `DeviceChange` gives it
     /// @param before the beginning of the file's digest before the edit. An edit is noted in the CIB before the file is written,
     ///               and counts only once the file has another digest
     public record PendingEdit(String device, String before) {
@@ -65,6 +65,7 @@ public record DefinitionNotes(
                 ResourceSettings.value(vm, OutdatedDisk.ATTRIBUTE)
                         .map(OutdatedDisk::parse)
                         .orElse(List.of()),
+                // Each pending edit is stored as DEVICE@DIGEST.
                 words(vm, PENDING_EDITS)
                         .map(it -> it.split("@", 2))
                         .filter(it -> it.length == 2)
@@ -72,6 +73,7 @@ public record DefinitionNotes(
                         .toList());
     }
 
+    /// Returns the space-separated words of a meta-attribute.
     private static Stream<String> words(Element vm, String name) {
         return ResourceSettings.value(vm, name).stream()
                 .flatMap(it -> Stream.of(it.split(" ")))
@@ -100,6 +102,7 @@ public record DefinitionNotes(
                 pendingEdits.stream().map(it -> it.device + "@" + it.before).collect(joining(" ")));
     }
 
+    /// Sets a meta-attribute of the VM, or removes it if the value is empty.
     private static Element set(Element document, String vm, String name, String value) {
         if (ResourceSettings.value(document, vm, name).orElse("").equals(value)) return document;
         return value.isEmpty()
@@ -108,6 +111,8 @@ public record DefinitionNotes(
     }
 
     /// Returns the notes with this version, unless a later one is recorded.
+    ///
+    /// @param lacking the hosts that don't have this version yet
     public DefinitionNotes withVersion(DefinitionVersion current, List<NodeName> lacking) {
         if (version.filter(it -> it.number() > current.number()).isPresent()) return this;
         return new DefinitionNotes(Optional.of(current), lacking, outdatedDisks, pendingEdits);

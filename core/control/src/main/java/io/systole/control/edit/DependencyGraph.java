@@ -130,7 +130,7 @@ public final class DependencyGraph {
         return !looseConstraints.contains(colocation.id());
     }
 
-    /// Returns the shortest chain of links with this effect from a part of one resource to a part of the other.
+    /// Returns the shortest chain of links with this effect from a part of `resource` to a part of `on`.
     public Optional<List<Link>> path(String resource, String on, Effect effect) {
         Map<String, Link> reachedBy = search(resource, effect);
         return reachedBy.keySet().stream()
@@ -207,7 +207,7 @@ public final class DependencyGraph {
     }
 
     /// Links the resources of an ordering. An ordering of stops points the other way: in "stop web, then stop db" it is web
-    /// that depends on db.
+    /// that depends on db. If such an ordering is symmetrical, `ofStarts` turns it into "start db, then start web".
     private void add(Ordering written) {
         if (isCloned(written.first()))
             link(written.then(), written.first(), written.id(), EnumSet.of(Effect.NEEDS_LOCALLY));
@@ -218,6 +218,7 @@ public final class DependencyGraph {
             if (it.kind() == Kind.MANDATORY) effects.add(Effect.MAY_STOP);
         }
         if (it.isOfStops()) link(it.first(), it.then(), it.id(), effects);
+        // The remaining effects need an order of the starts.
         if (it.ofStarts().isEmpty()) return;
         effects.add(Effect.STARTS_AFTER);
         if (isBinding(it)) effects.add(Effect.WAITS);

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Begins and ends the drain of a host, as changes of the CIB. The state of a drain is in two node attributes: `standby`, and
-/// `systole-drain`, which lists the resources that ran on the host.
+/// Begins and ends the drain of a host, as changes of the CIB. The state of a drain is in two node attributes: `standby`,
+/// and `systole-drain`, which lists the resources that ran on the host. [#end] gives each of them a temporary location rule
+/// ([TemporaryRule]) that moves it back, and keeps `systole-drain` until [#withoutNote] removes it.
 public final class Drain {
     /// Has a value such as `2026-01-05T08:00:00Z ran=web,db`.
     private static final String ATTRIBUTE = "systole-drain";
@@ -86,7 +87,8 @@ public final class Drain {
         Element changed = CibValues.withAttribute(document, host, "standby", "off");
         var active = ActiveOnHost.in(document);
         var stillOnHost = new ArrayList<>(movable(document, active.on(host)));
-        // A pending probe or migration makes a resource count as active on its old host, too.
+        // A pending probe or migration makes a resource count as active on its old host, too. So a
+        // resource that is active on another host counts as having left.
         for (NodeName other : CibValues.hosts(document).keySet())
             if (!other.equals(host)) stillOnHost.removeAll(movable(document, active.on(other)));
         for (String resource : ran(document, host))

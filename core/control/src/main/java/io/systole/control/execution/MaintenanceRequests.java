@@ -36,6 +36,8 @@ public final class MaintenanceRequests {
     }
 
     /// Starts a run that drains these hosts in turn, and refills each after the work on it. All interruptions are accepted.
+    ///
+    /// @param isForced whether VMs may migrate even to hosts that have reported a defect
     public Optional<String> run(List<NodeName> hosts, boolean isForced) {
         return run(hosts, document -> isForced ? RunOptions.forced(document) : document);
     }
@@ -83,7 +85,7 @@ public final class MaintenanceRequests {
         /// Leaves out all remaining hosts.
         ABORT;
 
-        private Element in(Snapshot cluster) {
+        private Element applyTo(Snapshot cluster) {
             Element document = cluster.document();
             return switch (this) {
                 case PAUSE -> MaintenanceRun.paused(document);
@@ -97,13 +99,13 @@ public final class MaintenanceRequests {
 
     /// Applies the action to the run in progress.
     public Optional<String> make(Action action) {
-        return changeRun(document -> action.in(cluster.snapshot().with(document)));
+        return changeRun(document -> action.applyTo(cluster.snapshot().with(document)));
     }
 
     /// Returns what the action would do, ignoring the later hosts of the run.
     public ChangePlan plan(Action action) {
         Snapshot now = cluster.snapshot();
-        Element changed = action.in(now);
+        Element changed = action.applyTo(now);
         Schedule schedule = now.with(changed).schedule();
         return new ChangePlan(now, changed, schedule, schedule.impact());
     }
@@ -141,6 +143,7 @@ public final class MaintenanceRequests {
             if (state == State.DRAINING
                     && cluster.view().host(host) instanceof HostState.Blocked blocked)
                 lines.add(HostStateText.blocked(host, blocked));
+            // Warn about an empty host that the quorum needs, or may need.
             if (!state.isOver()
                     && cluster.view().host(host) instanceof HostState.Empty
                     && !cluster.view().shutdown(host).isHarmless())

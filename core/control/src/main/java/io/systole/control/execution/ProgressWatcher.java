@@ -26,6 +26,7 @@ public final class ProgressWatcher {
 
     private final OperatedCluster cluster;
     private final Consumer<Event> listener;
+    /// The resources and hosts whose events are reported. It grows as events are passed to it.
     private final RequestScope scope = new RequestScope();
     private final Map<String, FailedCheck> failedChecks = new LinkedHashMap<>();
 
@@ -33,6 +34,7 @@ public final class ProgressWatcher {
     private final Set<String> restarted = new HashSet<>();
 
     private int reportedEventCount;
+    /// When something was last reported, or the wait began.
     private Instant lastNews;
     private String lastWaitingText = "";
     private List<LeftoverDomain> leftovers = List.of();
@@ -88,6 +90,7 @@ public final class ProgressWatcher {
         return until(
                 view -> {
                     Progress progress = goal.apply(view);
+                    // MustStayOn means that a host is empty, but the quorum needs it.
                     boolean isReached =
                             progress instanceof Progress.Done
                                     || progress instanceof Progress.MustStayOn;
@@ -118,7 +121,7 @@ public final class ProgressWatcher {
     }
 
     /// Records the failed service checks, and the restarts after them, for [#failedChecks(boolean)].
-    private void follow(ClusterEvent event) {
+    private void recordCheckEvent(ClusterEvent event) {
         if (event instanceof ClusterEvent.CheckFailed(var check))
             failedChecks.put(check.resource(), check);
         if (event instanceof ClusterEvent.Started(var vm, _)
@@ -134,13 +137,14 @@ public final class ProgressWatcher {
             if (!known.contains(it)) cluster.announce(it.sentence());
     }
 
+    /// Passes the new events to the listener: those in the scope, and the announcements, which have no source.
     private void reportEvents() {
         var events = cluster.eventsAfter(reportedEventCount);
         reportedEventCount += events.size();
         for (Event event : events)
             if (event.source().map(scope::follow).orElse(true)) {
                 lastNews = cluster.now();
-                event.source().ifPresent(this::follow);
+                event.source().ifPresent(this::recordCheckEvent);
                 listener.accept(event);
             }
     }

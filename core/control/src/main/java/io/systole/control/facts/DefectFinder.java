@@ -48,7 +48,9 @@ public final class DefectFinder {
 
     private final NodeName host;
     private Map<Guest, GuestName> names = Map.of();
+    /// The defects that the last round has found, confirmed or not.
     private Set<HostFact.Unfit> seen = Set.of();
+    /// The defects that the last two rounds have both found.
     private List<HostFact.Unfit> defects = List.of();
 
     public DefectFinder(NodeName host) {
@@ -86,20 +88,21 @@ public final class DefectFinder {
             var ofVm = new LinkedHashMap<NodeName, List<PrecheckResult>>();
             byHost.forEach(
                     (it, all) -> ofVm.put(it, all.getOrDefault(guest.resource(), List.of())));
-            List<PrecheckResult> own = ofVm.getOrDefault(host, List.of());
-            for (PrecheckResult result : own)
+            List<PrecheckResult> ownResults = ofVm.getOrDefault(host, List.of());
+            for (PrecheckResult result : ownResults)
                 if (result instanceof PrecheckResult.Lacks(var resource, var kind, var subject))
                     new MigrationProblem(resource, host, kind, subject)
                             .asFact()
                             .ifPresent(found::add);
 
             String domain = domain(vm, ofVm, domains);
-            Optional<String> defined = definedName(guest, own);
+            Optional<String> defined = definedName(guest, ownResults);
+            // It is a defect, too, if this host's definition gives the domain another name.
             if (defined.filter(it -> !it.equals(domain)).isPresent())
                 found.add(
                         new HostFact.Unfit(
                                 guest.resource(), HostFact.Defect.OTHER_NAME, defined.get()));
-            current.put(guest, new GuestName(domain, isHidden(guest, domain, own)));
+            current.put(guest, new GuestName(domain, isHidden(guest, domain, ownResults)));
         }
         names = current;
         defects = found.stream().distinct().filter(seen::contains).toList();
@@ -111,6 +114,7 @@ public final class DefectFinder {
     private String domain(Vm vm, Map<NodeName, List<PrecheckResult>> results, Set<String> domains) {
         Guest guest = vm.guest();
         Optional<String> known = Optional.ofNullable(names.get(guest)).map(GuestName::domain);
+        // Search the definitions: on the VM's host, then on this host, then on any.
         var hosts = new ArrayList<>(results.keySet());
         hosts.addFirst(host);
         vm.home().ifPresent(hosts::addFirst);
@@ -125,15 +129,16 @@ public final class DefectFinder {
                 .orElseGet(() -> withoutDefinition(guest).orElseGet(() -> guess(guest)));
     }
 
-    /// Returns whether the agent would miss the domain. Without a precheck result, the previous value stays.
-    private boolean isHidden(Guest guest, String domain, List<PrecheckResult> own) {
+    /// Returns whether the resource agent on this host would miss the domain, because it looks for another name or for
+    /// none. Without a precheck result, the previous value stays.
+    private boolean isHidden(Guest guest, String domain, List<PrecheckResult> ownResults) {
         boolean isMissing =
-                own.stream()
+                ownResults.stream()
                         .anyMatch(it ->
                                 it instanceof PrecheckResult.Lacks(_, var kind, _)
                                         && kind == MigrationProblem.Kind.DEFINITION_MISSING);
         if (isMissing) return !withoutDefinition(guest).equals(Optional.of(domain));
-        return definedName(guest, own)
+        return definedName(guest, ownResults)
                 .map(it -> !it.equals(domain))
                 .orElseGet(() ->
                         Optional.ofNullable(names.get(guest))
@@ -151,7 +156,7 @@ public final class DefectFinder {
 
     /// Returns the domain that the agent looks for on a host that lacks the definition. Only the Xen agent looks for one then.
     private static Optional<String> withoutDefinition(Guest guest) {
-        return guest.kind().domain(guest.resource(), guest.parameters(), "");
+        return guest.kind().domain(guest.resource(), guest.parameters(), /* defined= */ "");
     }
 
     /// Guesses the domain from the file name, because libvirt names its own files after their domains.

@@ -10,7 +10,9 @@ import java.util.List;
 ///
 /// @param decisions the decisions that have moved a resource, the oldest first
 /// @param hosts     how hosts have left and joined, the oldest first
+/// @param followedDisks the changes of a guest's disk images that Systole has copied into its definition
 /// @param gaps      the periods in which this host has missed changes
+/// @param timeline  the downtimes of resources, and the drains
 public record ClusterHistory(
         List<PastDecision> decisions,
         List<HostEvent> hosts,

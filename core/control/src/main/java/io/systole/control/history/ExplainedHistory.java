@@ -8,6 +8,7 @@ import java.util.List;
 ///
 /// @param decisions the oldest first
 /// @param hosts     how hosts have left and joined, the oldest first
+/// @param followedDisks the changes of a guest's disk images that Systole has copied into its definition
 /// @param gaps      the periods in which `systoled` has missed changes
 public record ExplainedHistory(
         List<ExplainedDecision> decisions,

@@ -34,6 +34,7 @@ final class FalseAlarmFinder {
                                 Secrets.of(document).maskedIn(alarm.failure().orElseThrow())));
     }
 
+    /// Whether the monitor's note has the repetition number (`question`) 0.
     private static boolean endsAlarm(PastOperation monitor) {
         return monitor.entry().note() instanceof MonitorRetry note && note.question() == 0;
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds a [ClusterHistory] from past CIBs, passed one by one and the oldest first. The series may be incomplete: the
 /// scheduler's saved inputs are enough. The builder keeps each CIB on which the scheduler decided to move a resource.
+/// A [DecisionDraft] collects the operations of one such decision.
 public final class HistoryBuilder implements Consumer<JournalEntry> {
     private record Pending(PastOperation operation, DecisionDraft draft) {}
 
@@ -46,6 +47,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
 
     private final DowntimeTracker downtimes = new DowntimeTracker();
     private final PastDrainTracker drains = new PastDrainTracker();
+    /// How long Corosync takes to give up a silent host, as the latest CIB with that value says.
     private Duration lossDelay = Duration.ZERO;
     private @Nullable ClusterChanges changes;
     private @Nullable JournalEntry last;
@@ -78,6 +80,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
                 FollowedDisks.between(before.update().document(), document, entry.at()));
         news.hosts().forEach(event -> follow(backdated(event)));
         for (PastOperation operation : news.operations()) follow(operation, before, entry);
+        // These are stops of incomplete domains on the targets of failed migrations.
         news.removedCopies().forEach(downtimes::followRemoval);
         drains.follow(document, entry.at());
     }
@@ -103,6 +106,8 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     /// Dates the loss of a host back to when the host fell silent. The other hosts can't change the CIB until Corosync gives the
     /// silent host up, even if they have fenced it already.
     private HostEvent backdated(HostEvent event) {
+        // Any event with which resources went down is a loss, such as a fencing that the CIB shows
+        // first.
         if (event.what() != HostEvent.Kind.LOST && event.resources().isEmpty()) return event;
         Instant silent = event.at().minus(lossDelay);
         Instant seen = lastSeen.getOrDefault(event.host(), silent);
@@ -142,6 +147,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     private DecisionDraft findOrCreateDraft(
             PastOperation operation, JournalEntry before, JournalEntry entry) {
         DecisionDraft migration = migrations.get(operation.resource());
+        // The end of a migration belongs to the decision that began it, even in a later transition.
         if (migration != null && migration.isEndedBy(operation)) return migration;
         DecisionDraft draft = drafts.get(operation.transition());
         if (draft == null) {
@@ -149,11 +155,11 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
             draft =
                     new DecisionDraft(
                             new PastDecision(
-                                    entry.update().version().toString(),
+                                    /* number= */ entry.update().version().toString(),
                                     entry.at(),
-                                    decidedOn,
-                                    decidedLast,
-                                    List.of()));
+                                    /* before= */ decidedOn,
+                                    /* previous= */ decidedLast,
+                                    /* movements= */ List.of()));
             decidedLast = decidedOn;
             drafts.put(operation.transition(), draft);
         }

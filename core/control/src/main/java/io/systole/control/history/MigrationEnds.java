@@ -14,7 +14,10 @@ import java.util.Set;
 
 /// Determines whether the source or target of a live migration holds the resource or only a leftover, so that a clean-up is not
 /// reported as an outage. It queries the scheduler only about recorded migrations, so other operations cost nothing.
+///
+/// The caller passes all past operations to [#follow] in their order, and calls [#on] to ask about one host.
 final class MigrationEnds {
+    /// What a host has of a resource. This is unrelated to the scheduler's holds.
     enum Holds {
         /// The resource itself. This is also the result for a host that is neither the source nor the target of a migration.
         RESOURCE,
@@ -84,6 +87,7 @@ final class MigrationEnds {
             departure.hasLeft = operation.saysStopped();
         if (!isMonitor || !departure.hasLeft || !departure.isFound) return Optional.empty();
         PastOperation arrival = operation.asArrivalOf(departure.operation);
+        // Process the inferred arrival like a recorded one, which closes the departure.
         follow(arrival, Holds.RESOURCE);
         return Optional.of(arrival);
     }
@@ -91,6 +95,7 @@ final class MigrationEnds {
     /// Returns what a host holds of a resource in this CIB.
     Holds on(NodeName host, String resource, Element document, Instant at) {
         var place = new Place(resource, host);
+        // A pending stop keeps its saved answer. Outside a migration a host holds the resource.
         if (stopping.containsKey(place) || !ambiguousEnds.contains(place))
             return stopping.getOrDefault(place, Holds.RESOURCE);
         var departure = Optional.ofNullable(departures.get(resource));

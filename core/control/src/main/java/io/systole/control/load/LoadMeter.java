@@ -63,6 +63,7 @@ public final class LoadMeter {
 
     private final NodeName host;
     private final Map<String, Tracked> vms = new TreeMap<>();
+    /// The mean of what the host uses besides the VMs.
     private Mean other = Mean.NONE;
     private Optional<Sample> previous = Optional.empty();
 
@@ -81,6 +82,7 @@ public final class LoadMeter {
         other = other.with(before.other(), sample.other(), elapsed, MAX_OTHER * cores);
         sample.vms()
                 .forEach((resource, counter) -> {
+                    // A VM that the previous sample lacks has no difference yet, so its mean stays.
                     Counter earlier = before.vms().get(resource);
                     Tracked known =
                             earlier == null || !vms.containsKey(resource)
@@ -117,12 +119,13 @@ public final class LoadMeter {
                 .map(it ->
                         new Tracked(
                                 new Mean(it.demand().cores(), MEAN_SECONDS),
-                                0,
+                                /* memory= */ 0,
                                 Optional.of(now),
                                 now))
-                .orElse(new Tracked(Mean.NONE, 0, Optional.empty(), now));
+                .orElse(new Tracked(Mean.NONE, /* memory= */ 0, /* arrived= */ Optional.empty(), now));
     }
 
+    /// Builds the report. Each VM has the minutes since it arrived by a migration, or `NEVER_MOVED`.
     private LoadReport report(Sample sample) {
         var measured = new ArrayList<LoadReport.Vm>();
         vms.forEach((resource, it) ->
@@ -141,7 +144,7 @@ public final class LoadMeter {
         return new LoadReport(
                 host,
                 sample.at(),
-                (long) other.seconds() / 60,
+                /* minutes= */ (long) other.seconds() / 60,
                 sample.capacity(),
                 new Amount(other.cores(), Math.max(0, sample.other().memory())),
                 measured);

@@ -99,7 +99,8 @@ public final class PrecheckPolicy {
                 .toList();
     }
 
-    /// Selects the VMs that run on the host. Only for these VMs does a migration connection start from this host.
+    /// Selects the VMs that run on the host. Only for these VMs does a migration connection start from this host. A VM is
+    /// left out if its agent may be unable to see the guest (`isOutOfSight`).
     public static List<Hypervisor.Guest> local(
             List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
         Set<String> here =
@@ -117,15 +118,15 @@ public final class PrecheckPolicy {
             switch (status) {
                 case HostPrecheckStatus.Current _ -> {}
                 case HostPrecheckStatus.Late _ ->
-                        missed.add(MissedPrecheck.of(Reason.LATE, host, ""));
+                        missed.add(MissedPrecheck.of(Reason.LATE, host, /* detail= */ ""));
                 case HostPrecheckStatus.NotAsked(_, var error) ->
                         missed.add(MissedPrecheck.of(Reason.NOT_ASKED, host, error));
                 case HostPrecheckStatus.Restarting _ ->
-                        missed.add(MissedPrecheck.of(Reason.RESTARTING, host, ""));
+                        missed.add(MissedPrecheck.of(Reason.RESTARTING, host, /* detail= */ ""));
                 case HostPrecheckStatus.Ended _ ->
-                        missed.add(MissedPrecheck.of(Reason.ENDED, host, ""));
+                        missed.add(MissedPrecheck.of(Reason.ENDED, host, /* detail= */ ""));
                 case HostPrecheckStatus.Missing _ ->
-                        missed.add(MissedPrecheck.of(Reason.NO_REPORT, host, ""));
+                        missed.add(MissedPrecheck.of(Reason.NO_REPORT, host, /* detail= */ ""));
             }
             missed.addAll(missed(host, status.results()));
         });
@@ -134,13 +135,14 @@ public final class PrecheckPolicy {
 
     /// Returns the missed prechecks that the host has reported itself.
     public static List<MissedPrecheck> missed(NodeName host, List<PrecheckResult> results) {
+        // Group the VMs by what was missed. The key is the missed precheck without its VMs.
         var vms = new LinkedHashMap<MissedPrecheck, List<String>>();
         for (PrecheckResult result : results)
             if (result
                     instanceof
                     PrecheckResult.Unchecked(var vm, var reason, var target, var detail)) {
                 var check =
-                        new MissedPrecheck(reason, Optional.of(host), List.of(), target, detail);
+                        new MissedPrecheck(reason, Optional.of(host), /* resources= */ List.of(), target, detail);
                 List<String> alike = vms.computeIfAbsent(check, _ -> new ArrayList<>());
                 if (!vm.equals(PrecheckResult.Unchecked.ALL)) alike.add(vm);
             }
@@ -167,13 +169,14 @@ public final class PrecheckPolicy {
             Map<NodeName, List<PrecheckResult>> results, Element document) {
         if (results.isEmpty()) return List.of();
         var active = ActiveOnHost.in(document);
-        var places = new HashMap<String, NodeName>();
+        // By VM, the host on which it runs, and that host's results for it.
+        var sources = new HashMap<String, NodeName>();
         for (NodeName host : results.keySet())
-            for (String resource : active.on(host)) places.putIfAbsent(resource, host);
+            for (String resource : active.on(host)) sources.putIfAbsent(resource, host);
         var atSource = new HashMap<String, List<PrecheckResult>>();
         results.forEach((host, all) ->
                 all.stream()
-                        .filter(it -> host.equals(places.get(it.resource())))
+                        .filter(it -> host.equals(sources.get(it.resource())))
                         .forEach(it ->
                                 atSource.computeIfAbsent(it.resource(), _ -> new ArrayList<>())
                                         .add(it)));
@@ -183,7 +186,7 @@ public final class PrecheckPolicy {
                 problem(
                                 result,
                                 host,
-                                Optional.ofNullable(places.get(result.resource())),
+                                Optional.ofNullable(sources.get(result.resource())),
                                 atSource.getOrDefault(result.resource(), List.of()))
                         .ifPresent(problems::add);
         });
@@ -236,6 +239,8 @@ public final class PrecheckPolicy {
         };
     }
 
+    /// Compares the VM's definition on its source (`here`) with that on a target (`there`): the domain name, then the
+    /// checksum.
     private static Optional<MigrationProblem> difference(
             PrecheckResult.Defined here,
             PrecheckResult.Defined there,

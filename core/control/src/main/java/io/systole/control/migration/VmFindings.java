@@ -50,7 +50,7 @@ public final class VmFindings {
                                         disk.describe()));
                     for (NodeName host : notes.outdatedHosts())
                         if (CibValues.isOnline(document, host))
-                            found.add(new VmFinding(vm, Optional.of(host), Kind.COPY_OUTDATED, ""));
+                            found.add(new VmFinding(vm, Optional.of(host), Kind.COPY_OUTDATED, /* subject= */ ""));
                 });
         found.sort(Comparator.comparing(VmFinding::kind));
         return found.stream().map(it -> advised(cluster, it)).toList();
@@ -75,12 +75,15 @@ public final class VmFindings {
             Map<NodeName, List<PrecheckResult>> results, Element document) {
         if (results.isEmpty()) return List.of();
         var active = ActiveOnHost.in(document);
+        // The host on which each VM runs.
         var homes = new HashMap<String, NodeName>();
         for (NodeName host : CibValues.hosts(document).keySet())
             for (String vm : active.on(host)) homes.putIfAbsent(vm, host);
         var found = new ArrayList<VmFinding>();
+        // By VM, the first defect that each host has reported for it.
         var defects = new LinkedHashMap<String, Map<NodeName, HostFact.Unfit>>();
         results.forEach((host, all) -> {
+            // By VM, the name of its domain if that differs from the resource id.
             var domains = new HashMap<String, String>();
             for (PrecheckResult result : all)
                 if (result instanceof PrecheckResult.Defined(var vm, _, var domain)
@@ -96,7 +99,7 @@ public final class VmFindings {
                                     kind,
                                     subject,
                                     Optional.ofNullable(domains.get(vm)),
-                                    Optional.empty()));
+                                    /* hypervisor= */ Optional.empty()));
                 if (result instanceof PrecheckResult.Lacks(var vm, var kind, var subject))
                     new MigrationProblem(vm, host, kind, subject)
                             .asFact()
@@ -110,7 +113,7 @@ public final class VmFindings {
                         .filter(it -> CibValues.isOnline(document, it))
                         .toList();
         defects.forEach((vm, byHost) ->
-                withoutHost(vm, Optional.ofNullable(homes.get(vm)), online, byHost)
+                noHostFinding(vm, Optional.ofNullable(homes.get(vm)), online, byHost)
                         .ifPresent(found::add));
         return List.copyOf(found);
     }
@@ -127,7 +130,7 @@ public final class VmFindings {
 
     /// Returns a finding if no other host could start the VM, because each online host but its own lacks something that the VM
     /// needs.
-    private static Optional<VmFinding> withoutHost(
+    private static Optional<VmFinding> noHostFinding(
             String vm,
             Optional<NodeName> home,
             List<NodeName> online,
@@ -135,6 +138,8 @@ public final class VmFindings {
         List<NodeName> others =
                 online.stream().filter(it -> !home.equals(Optional.of(it))).toList();
         if (!defects.keySet().containsAll(others)) return Optional.empty();
+        // The text names one defect, with all hosts that have it. If no other host is online, that
+        // is the defect of any reporting host.
         HostFact.Unfit first =
                 others.stream()
                         .map(defects::get)

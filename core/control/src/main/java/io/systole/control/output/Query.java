@@ -37,6 +37,7 @@ public sealed interface Query {
     /// Parses the result of [#words]. Returns empty for an unknown command, or a wrong number of arguments.
     static Optional<Query> of(List<String> words) {
         return Optional.ofNullable(
+                // The key is the command and the number of words.
                 switch (words.isEmpty() ? "" : words.getFirst() + " " + words.size()) {
                     case "status 1" -> new Status();
                     case "why 2" -> new Why(words.get(1));

@@ -41,7 +41,7 @@ public final class StatusTable {
         this.hosts = hosts;
         this.vms = vms;
         this.colors = colors;
-        int widest = 4;
+        int widest = 4; // the heading HOST
         for (HostStatus host : hosts) widest = Math.max(widest, host.name().value().length());
         for (VmRow vm : vms) widest = Math.max(widest, vm.name().length());
         this.width = widest + 2;
@@ -52,7 +52,8 @@ public final class StatusTable {
             ClusterStatus status, ClusterView view, AnsiColors colors, Display display) {
         var vmRows = status.vms().stream().map(it -> VmRow.of(it, status)).toList();
         var table = new StatusTable(view, status.hosts(), vmRows, colors);
-        var lines = table.obstacles(false);
+        // The notes below the tables. A VM in doubt is explained in its own row.
+        var lines = table.obstacles(/* withDoubts= */ false);
         MaintenanceText.summary(view.snapshot()).ifPresent(lines::add);
         // The notes leave out what the protection verdict in the first line says already.
         MaintenanceText.next(view.snapshot())
@@ -102,8 +103,8 @@ public final class StatusTable {
 
     /// Returns the tables, and the reasons why hosts can't be emptied.
     public List<String> lines() {
-        var lines = rows(List.of(), List.of());
-        lines.addAll(obstacles(true));
+        var lines = rows(/* resources= */ List.of(), /* loads= */ List.of());
+        lines.addAll(obstacles(/* withDoubts= */ true));
         return lines;
     }
 
@@ -168,6 +169,7 @@ public final class StatusTable {
                                 .toList());
         vms.stream()
                 .filter(it -> it.state() == PlacedResource.State.RUNNING)
+                // Two lines are needed for the heading and for the count of the others.
                 .limit(Math.max(0, room - shown.size() - 2))
                 .forEach(shown::add);
         var lines = lines(shown);
@@ -291,6 +293,7 @@ public final class StatusTable {
             return vm.lasted().map(it -> ", for " + it.toSeconds() + " s").orElse("");
         int percent = vm.share().get();
         int full = percent * PROGRESS_BAR_WIDTH / 100;
+        // Pad the target's name, so that the bars are aligned.
         int gap = width - vm.target().map(host -> host.value().length()).orElse(0);
         return " ".repeat(Math.max(1, gap))
                 + colors.busy("█".repeat(full))

@@ -40,6 +40,8 @@ public record EditVm(
         return in(new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
     }
 
+    /// Returns the CIB with the edit noted, the VM's size taken from the new definition, and its dependencies on the
+    /// storage.
     @Override
     public Element in(Snapshot cluster) {
         var writer = new VmResources(cluster);

@@ -44,9 +44,9 @@ final class RefusalReasons {
                                 WhyText.render(
                                                 new Answers(
                                                         Advisor.of(plan.schedule()).why(resource),
-                                                        List.of(),
-                                                        List.of(),
-                                                        Optional.empty(),
+                                                        /* whyNots= */ List.of(),
+                                                        /* choices= */ List.of(),
+                                                        /* impact= */ Optional.empty(),
                                                         OperatorReasonText.of(plan.before())))
                                         .strip()));
     }

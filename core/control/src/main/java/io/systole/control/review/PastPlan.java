@@ -43,7 +43,7 @@ final class PastPlan {
     private @Nullable Decision underContinuity;
 
     PastPlan(SavedInput first) {
-        this(first, new Histories(first.document()), Map.of(), Map.of());
+        this(first, new Histories(first.document()), /* down= */ Map.of(), /* unfinished= */ Map.of());
     }
 
     /// @param down       the resources that are interrupted already
@@ -59,22 +59,27 @@ final class PastPlan {
         this.down = down;
     }
 
-    /// Returns the plan of the next input. A transition may be aborted after its first stops, so that a later plan makes the
-    /// remaining stops. These stops keep their assessment from the first plan, because `continuity` would never have reached the
-    /// later input.
+    /// Returns the plan of the next input. A transition may be aborted after its first stops, so that a later plan makes
+    /// the remaining stops. These stops keep their assessment from the first plan, because `continuity` would never have
+    /// reached the later input.
+    ///
+    /// @param downThen the resources that are interrupted at the time of `next`
     PastPlan followedBy(
             SavedInput next, Histories itsHistories, Map<String, InterruptionAssessment> downThen) {
-        var begun = downThen.values().stream().map(InterruptionAssessment::input).toList();
-        var rest = new HashMap<>(unfinished);
-        if (pacemakerDecision != null && begun.contains(input.name()))
+        // The inputs whose plans have begun an interruption that still lasts.
+        var openInputs = downThen.values().stream().map(InterruptionAssessment::input).toList();
+        var stillToCome = new HashMap<>(unfinished);
+        if (pacemakerDecision != null && openInputs.contains(input.name()))
             for (Outage outage : pacemakerDecision.impact().outages())
                 if (!downThen.containsKey(outage.resource()))
-                    rest.put(outage.resource(), assessment(pacemakerDecision, outage));
-        rest.entrySet()
+                    stillToCome.put(outage.resource(), assessment(pacemakerDecision, outage));
+        // Forget the outages that have begun by now, and those of plans whose interruptions are
+        // over.
+        stillToCome.entrySet()
                 .removeIf(it ->
                         downThen.containsKey(it.getKey())
-                                || !begun.contains(it.getValue().input()));
-        return new PastPlan(next, itsHistories, downThen, rest);
+                                || !openInputs.contains(it.getValue().input()));
+        return new PastPlan(next, itsHistories, downThen, stillToCome);
     }
 
     SavedInput input() {
@@ -179,6 +184,7 @@ final class PastPlan {
         return continuityDecision().filter(it -> !it.schedule().graph().hasWork()).isPresent();
     }
 
+    /// Assesses one outage: its origin, its reasons without secrets, and whether `continuity` would have avoided it.
     private InterruptionAssessment assessment(Decision plan, Outage outage) {
         Explanation explanation = plan.schedule().explanation();
         InterruptionOrigin origin =
@@ -206,6 +212,8 @@ final class PastPlan {
                 because);
     }
 
+    /// Classifies an outage by its origin. `HEALTHY` means that the resource was stopped although it had not failed itself,
+    /// and nobody had requested that.
     private static InterruptionAssessment.Kind kind(Outage outage, InterruptionOrigin origin) {
         boolean isOwn = origin.resource().equals(outage.resource());
         return switch (origin.trigger()) {
@@ -255,7 +263,7 @@ final class PastPlan {
                                     CibReader.fromTree(input.document()),
                                     input.at(),
                                     Policy.PACEMAKER,
-                                    !isMasked)
+                                    /* isLive= */ !isMasked)
                             .schedule();
             pacemakerDecision =
                     new Decision(

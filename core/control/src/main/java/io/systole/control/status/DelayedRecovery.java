@@ -39,7 +39,9 @@ final class DelayedRecovery {
                                 remedy(running.getFirst(), cluster)));
     }
 
-    /// Urgent work that has already begun runs in the same transition as the migration, and so does not wait for it.
+    /// Whether the work waits for the migration. Urgent work that has already begun runs in the same transition as the
+    /// migration, and so does not wait. A fencing counts as begun once the fencer reports its result, and other work while
+    /// the resource has a pending operation.
     private static boolean isDelayed(UrgentWork work, Snapshot cluster) {
         return switch (work) {
             case UrgentWork.Fencing(var host) -> cluster.fencing(new NodeName(host)).isEmpty();

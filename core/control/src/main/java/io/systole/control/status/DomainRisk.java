@@ -26,6 +26,7 @@ public final class DomainRisk {
     static Protection of(Protection fromCib, List<LeftoverDomain> leftovers) {
         if (leftovers.isEmpty()) return fromCib;
         LeftoverDomain worst = leftovers.getFirst();
+        // If the CIB alone shows a risk or worse, its level and remedy are kept.
         if (fromCib.level().compareTo(Level.AT_RISK) >= 0)
             return new Protection(
                     fromCib.level(),
@@ -40,7 +41,7 @@ public final class DomainRisk {
                 Protection.Urgency.USUAL,
                 reason(worst),
                 Optional.of("`systole why %s` suggests a fix.".formatted(worst.resource())),
-                Optional.empty(),
+                /* command= */ Optional.empty(),
                 fromCib.mayLose(),
                 fromCib.unknown());
     }
@@ -58,6 +59,8 @@ public final class DomainRisk {
     /// Returns a clause about the guests whose disks no `systoled` watches, if there are any.
     static Optional<String> unwatched(Snapshot cluster) {
         var reports = cluster.reports();
+        // The hosts whose systoled does not report, or fails to inspect the guests. Only those
+        // count that run a guest whose changed devices Systole could detect.
         List<NodeName> hosts =
                 Stream.concat(
                                 reports.prechecks().missed().stream()

@@ -54,6 +54,8 @@ final class PlacedResources {
     private final Map<String, List<PrimitiveState>> observed = new HashMap<>();
     private final Map<String, UnconfirmedFailureState.Open> unconfirmedFailures = new HashMap<>();
     private final Map<String, FailedCheck> failedChecks = new HashMap<>();
+    /// By resource, the booting VM whose service it waits for. This needs a run of the scheduler, so it is computed only
+    /// while some VM boots.
     private final Map<String, ServiceWait> serviceWaits;
     private final ClusterView view;
 
@@ -111,6 +113,7 @@ final class PlacedResources {
         return List.copyOf(found);
     }
 
+    /// Adds the entry of a primitive that is not cloned.
     private void addSingle(PrimitiveDefinition primitive, Optional<String> group) {
         String id = primitive.id();
         List<PrimitiveState> states = observed.get(id);
@@ -152,6 +155,7 @@ final class PlacedResources {
                 state == State.MIGRATING ? migration(status) : Optional.empty();
         Optional<NodeName> home =
                 Optional.ofNullable(homes.get(group.orElse(id))).filter(it -> !hosts.contains(it));
+        // The resource that is stopped on request, and so keeps this one from starting.
         Optional<String> awaited = state == State.DOWN ? stops.awaitedBy(id) : Optional.empty();
         // Adding a service check changes a parameter, too, but needs no restart.
         boolean isChanged =
@@ -167,7 +171,7 @@ final class PlacedResources {
                         hosts,
                         home,
                         Memory.in(primitive.utilization()),
-                        host.flatMap(it -> past.arrival(id, it)),
+                        /* since= */ host.flatMap(it -> past.arrival(id, it)),
                         group,
                         migration,
                         pins.getOrDefault(group.orElse(id), List.of()),
@@ -187,6 +191,7 @@ final class PlacedResources {
                         meta(primitive, ServiceHealth.CHECK)));
     }
 
+    /// Returns the hosts of a VM that runs more than once; empty for any other.
     private List<NodeName> twiceOn(String vm) {
         return strays.stream()
                 .filter(it -> it.resource().equals(vm) && it.runsTwice())
@@ -224,6 +229,7 @@ final class PlacedResources {
                                         it.movable()));
     }
 
+    /// Returns the state to display, regardless of the service check.
     private State state(PrimitiveState status, List<NodeName> hosts) {
         if (!hosts.isEmpty() && lost.containsAll(hosts)) return State.UNKNOWN;
         // The resource has migrated, but the agent on the target can't look for it.
@@ -231,9 +237,11 @@ final class PlacedResources {
         // A hypervisor reports the guest as running, whatever the histories say.
         if (status.migration() instanceof MigrationState.Stray) return State.RUNNING;
         if (status.failed()) return State.FAILED;
+        // Without a pending operation, the default branch applies.
         return switch (status.pending().map(PrimitiveState.Pending::task).orElse(Task.MONITOR)) {
             case Task.MIGRATE_TO, Task.MIGRATE_FROM -> State.MIGRATING;
             case Task.START -> State.STARTING;
+            // A stop elsewhere only cleans up after a migration.
             case Task.STOP -> past.isStopping(status.id(), hosts) ? State.STOPPING : State.RUNNING;
             default -> {
                 if (status.migration().isInDoubt()) yield State.MIGRATING;
@@ -241,6 +249,7 @@ final class PlacedResources {
                 if (!hosts.isEmpty())
                     yield status.missedAfterChange() ? State.UNKNOWN : State.RUNNING;
                 if (status.disabled()) yield State.DISABLED;
+                // A resource counts as down only once the hosts have been probed for it.
                 yield status.probed() || view.isSettled() ? State.DOWN : State.UNKNOWN;
             }
         };
@@ -317,21 +326,21 @@ final class PlacedResources {
                         primitive.id(),
                         Kind.CLONE,
                         state,
-                        Optional.empty(),
+                        /* host= */ Optional.empty(),
                         hosts,
-                        Optional.empty(),
+                        /* home= */ Optional.empty(),
                         Memory.in(primitive.utilization()),
-                        Optional.empty(),
-                        Optional.of(clone),
-                        Optional.empty(),
+                        /* since= */ Optional.empty(),
+                        /* group= */ Optional.of(clone),
+                        /* migration= */ Optional.empty(),
                         pins.getOrDefault(clone, List.of()),
                         Optional.ofNullable(unconfirmedFailures.get(primitive.id()))
                                 .map(UnconfirmedFailureState.Open::describe)
                                 .or(() -> changeNote(copies)),
-                        changeNote(copies).isPresent(),
-                        List.of(),
-                        Optional.empty(),
+                        /* changedSinceStart= */ changeNote(copies).isPresent(),
+                        /* twiceOn= */ List.of(),
+                        /* waitsFor= */ Optional.empty(),
                         copies.stream().allMatch(PrimitiveState::managed),
-                        Optional.empty()));
+                        /* check= */ Optional.empty()));
     }
 }

@@ -26,24 +26,25 @@ public final class WhyText {
     }
 
     public static String render(Answers answers, Display display) {
-        var words = answers.words();
+        var reasonText = answers.words();
         var paragraphs = new LinkedHashSet<String>();
         for (AdvisedAnswer<Why> advised : answers.whys()) {
             Why why = advised.answer();
-            var text = new WrappedText(display).paragraph(words.what(why));
-            addCauses(text, words.lines(why.causes()), display);
+            var text = new WrappedText(display).paragraph(reasonText.what(why));
+            addCauses(text, reasonText.lines(why.causes()), display);
             addAdvice(text, advised);
+            // The verbose form compares the nodes, if the resource has one and scores chose it.
             answers.choice(why.resource())
                     .filter(it ->
                             display.verbose() && it.place().isPresent() && isChosenByScores(why))
-                    .ifPresent(it -> addComparison(text, it, words));
+                    .ifPresent(it -> addComparison(text, it, reasonText));
             paragraphs.add(text.toString());
         }
         for (AdvisedAnswer<WhyNot> advised : answers.whyNots()) {
             WhyNot whyNot = advised.answer();
             var text = new WrappedText(display).paragraph(whyNot.describe());
             whyNot.what().ifPresent(it -> text.paragraph("  ", it));
-            addCauses(text, words.lines(whyNot.obstacles()), display);
+            addCauses(text, reasonText.lines(whyNot.obstacles()), display);
             addAdvice(text, advised);
             paragraphs.add(text.toString());
         }
@@ -64,6 +65,8 @@ public final class WhyText {
                                         || it instanceof Reason.Unmanaged);
     }
 
+    /// Adds the tree of causes, indented by depth. The first cause of a line begins with "because", and further ones with
+    /// "and". Without `--verbose`, only an outline is shown.
     private static void addCauses(WrappedText text, List<Cause.Line> lines, Display display) {
         int previousDepth = -1;
         var shown = display.verbose() ? lines : CauseOutline.ofEach(lines);
@@ -88,7 +91,7 @@ public final class WhyText {
     }
 
     private static void addComparison(
-            WrappedText text, NodeChoice choice, OperatorReasonText words) {
+            WrappedText text, NodeChoice choice, OperatorReasonText reasonText) {
         if (choice.standings().isEmpty()) return;
         int width =
                 choice.standings().stream()
@@ -98,10 +101,10 @@ public final class WhyText {
         text.paragraph("  ", "How the nodes compare:");
         for (NodeRating rating : choice.standings())
             text.labelled(
-                    ("    %-" + width + "s  ").formatted(rating.node()), render(rating, words));
+                    ("    %-" + width + "s  ").formatted(rating.node()), render(rating, reasonText));
     }
 
-    private static String render(NodeRating rating, OperatorReasonText words) {
+    private static String render(NodeRating rating, OperatorReasonText reasonText) {
         var text = new StringBuilder("score ").append(rating.score());
         if (rating.chosen()) text.append(", chosen");
         String weights = rating.weights().stream().map(ScorePart::describe).collect(joining(", "));
@@ -122,13 +125,13 @@ public final class WhyText {
         if (obstacles.isEmpty()) return text.toString();
         return text
                 + ": "
-                + obstacles.stream().map(it -> brief(it, words)).distinct().collect(joining("; "));
+                + obstacles.stream().map(it -> brief(it, reasonText)).distinct().collect(joining("; "));
     }
 
     /// Describes an obstacle for the comparison of nodes. It does not repeat the scores, which that table shows anyway.
-    private static String brief(Cause obstacle, OperatorReasonText words) {
+    private static String brief(Cause obstacle, OperatorReasonText reasonText) {
         return obstacle.reason() instanceof Reason.Outweighed it
                 ? it.otherNode() + " is preferred"
-                : words.sentences(List.of(obstacle)).getFirst();
+                : reasonText.sentences(List.of(obstacle)).getFirst();
     }
 }

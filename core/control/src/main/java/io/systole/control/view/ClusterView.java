@@ -36,7 +36,7 @@ import java.util.function.Function;
 /// @param outdated  when this view may become outdated even without a change of the CIB
 /// @param stays     resources that should leave their node, but are held there
 /// @param skippedMoves   moves that are skipped, because they would interrupt a service for a mere preference
-/// @param outlook   the remaining work of an unsettled cluster
+/// @param outlook   the forecast of the remaining work of an unsettled cluster. If it has none, everything counts as busy
 public record ClusterView(
         Snapshot snapshot,
         boolean isSettled,
@@ -65,7 +65,7 @@ public record ClusterView(
 
     static List<AdvisedAnswer<HeldResource>> staysWithoutAdvice(Schedule schedule) {
         return schedule.heldResources().stream()
-                .map(it -> new AdvisedAnswer<>(it, Optional.empty()))
+                .map(it -> new AdvisedAnswer<>(it, /* fix= */ Optional.empty()))
                 .toList();
     }
 
@@ -81,7 +81,7 @@ public record ClusterView(
         if (snapshot.active().isAnyOperationPending()) return unsettled(snapshot, outlook);
         var decision =
                 LiveScheduler.decide(
-                        snapshot.cib(), snapshot.now(), snapshot.policy(), 1, FEATURE_SET);
+                        snapshot.cib(), snapshot.now(), snapshot.policy(), /* transition= */ 1, FEATURE_SET);
         Optional<Instant> recheck =
                 decision.graph()
                         .header("recheck-by")
@@ -104,7 +104,7 @@ public record ClusterView(
 
     private static ClusterView unsettled(Snapshot snapshot, ClusterForecast outlook) {
         return new ClusterView(
-                snapshot, false, Optional.empty(), Optional.empty(), List.of(), List.of(), outlook);
+                snapshot, /* isSettled= */ false, /* nextTry= */ Optional.empty(), /* outdated= */ Optional.empty(), /* stays= */ List.of(), /* skippedMoves= */ List.of(), outlook);
     }
 
     /// Returns the view of a simulated state. Unlike [#of(Snapshot)], it does not wait for migration histories to be deleted,
@@ -115,7 +115,7 @@ public record ClusterView(
                 snapshot,
                 !schedule.graph().hasWork(),
                 schedule.nextRetry(),
-                Optional.empty(),
+                /* outdated= */ Optional.empty(),
                 Advisor.stays(schedule),
                 schedule.skippedMoves(),
                 ClusterForecast.UNKNOWN);
@@ -172,7 +172,7 @@ public record ClusterView(
         // The quorum does not matter if nothing runs. A remote node or a host that has left has no
         // vote to lose.
         if (isAllStopped || !hosts.contains(host) || !CibValues.isMember(document, host))
-            return new ShutdownSafety.Harmless(false);
+            return new ShutdownSafety.Harmless(/* waitsForAll= */ false);
         List<NodeName> others =
                 hosts.stream()
                         .filter(other -> !other.equals(host) && mayGoBefore(other, host))
@@ -210,6 +210,8 @@ public record ClusterView(
         if (!Drain.isOn(document, host)) return new HostState.Active();
 
         if (!isSettled(host)) return new HostState.Draining(List.copyOf(active));
+        // The drained host is settled. Collect what keeps it from being empty: VMs in doubt, active
+        // resources and, if nothing is active, failed resources that are unmanaged.
         List<PrimitiveState> there =
                 snapshot.observe().primitives().stream()
                         .filter(it -> it.nodes().contains(host))
@@ -234,7 +236,7 @@ public record ClusterView(
                         remaining,
                         nextTryAtRest(),
                         exhausted,
-                        remaining.stream()
+                        /* clones= */ remaining.stream()
                                 .map(HostState.Remaining::resource)
                                 .filter(it ->
                                         snapshot.cib().resources().isCloned(InstanceName.base(it)))
@@ -270,11 +272,11 @@ public record ClusterView(
         return new HostState.Remaining(
                 state.id(),
                 because,
-                state.doubt().map(UncertainVm::remedy).orElse(""),
-                List.of(),
-                because,
+                /* remedy= */ state.doubt().map(UncertainVm::remedy).orElse(""),
+                /* failures= */ List.of(),
+                /* kind= */ because,
                 state.doubt(),
-                false);
+                /* awaitsJob= */ false);
     }
 
     /// Describes a failed, unmanaged resource as remaining. It counts as running until its host leaves the cluster, and
@@ -282,11 +284,13 @@ public record ClusterView(
     private HostState.Remaining unrecovered(String resource) {
         String because = "it has failed there, and the cluster may not recover it";
         return new HostState.Remaining(
-                resource, because, cleanUp("", resource), List.of(), because);
+                resource, because, /* remedy= */ cleanUpAdvice(/* lead= */ "", resource), /* failures= */ List.of(), /* kind= */ because);
     }
 
     /// Returns the advice to clean up the resource, or an empty string if that would do harm.
-    private String cleanUp(String lead, String resource) {
+    ///
+    /// @param lead the text that precedes the advice
+    private String cleanUpAdvice(String lead, String resource) {
         return Advisor.of(snapshot.schedule())
                 .confirm(it -> it.cleanUp(resource))
                 .map(it -> lead + it.brief())
@@ -295,6 +299,8 @@ public record ClusterView(
 
     /// Explains why an active resource does not leave a drained host: its migration was cancelled or is blocked, or the
     /// scheduler holds it.
+    ///
+    /// @param there the states of the primitives that are or may be active on the host
     private HostState.Remaining remaining(
             String resource, NodeName host, List<PrimitiveState> there) {
         String id = InstanceName.base(resource);
@@ -303,16 +309,16 @@ public record ClusterView(
         if (Drain.cancelled(document(), host).contains(id)) {
             String cancelled = "its migration was cancelled";
             return new HostState.Remaining(
-                    resource, cancelled, "systole drain " + host, List.of(), cancelled);
+                    resource, cancelled, /* remedy= */ "systole drain " + host, /* failures= */ List.of(), /* kind= */ cancelled);
         }
         var blocked = state.flatMap(PrimitiveState::blockedMigration);
         if (blocked.isPresent())
             return new HostState.Remaining(
                     resource,
                     blocked.get().because(),
-                    cleanUp("check on both hosts where it runs and repair the cause, then ", id),
-                    List.of(),
-                    "blocked");
+                    /* remedy= */ cleanUpAdvice("check on both hosts where it runs and repair the cause, then ", id),
+                    /* failures= */ List.of(),
+                    /* kind= */ "blocked");
         var failures = state.map(PrimitiveState::failedMigrations).orElse(List.of());
         String because =
                 state.filter(it -> !it.managed()).isPresent()
@@ -327,18 +333,18 @@ public record ClusterView(
                                 new HostState.Remaining(
                                         resource,
                                         stay.answer().because(),
-                                        stay.fix().map(Fix::brief).orElse(""),
+                                        /* remedy= */ stay.fix().map(Fix::brief).orElse(""),
                                         failures,
-                                        stay.answer().kind(),
-                                        Optional.empty(),
+                                        /* kind= */ stay.answer().kind(),
+                                        /* doubt= */ Optional.empty(),
                                         stay.answer().awaitsJob()))
                         .findFirst()
                         .orElseGet(() ->
                                 new HostState.Remaining(
                                         resource,
                                         because,
-                                        "`systole why %s` shows the details".formatted(id),
+                                        /* remedy= */ "`systole why %s` shows the details".formatted(id),
                                         failures,
-                                        because));
+                                        /* kind= */ because));
     }
 }

@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 /// In its *turn* a host goes from `WAITING` through `DRAINING`, `WORKING` and `RETURNING` to `DONE`. [#due(ClusterView)]
 /// takes the steps that need no operator. Only the end of the work is reported from outside ([#worked]), unless the run
 /// waits for a reboot.
+///
+/// The attribute holds the host's position and state, further *words* of the form `NAME` or `NAME=VALUE`, and the resources
+/// that ran on the host when the run began: `2:working failed boot=4f9c ran=web,db`.
 public final class MaintenanceRun {
     /// The key for the boot id that the host had before the awaited reboot.
     private static final String BOOT = "boot";
@@ -88,9 +91,9 @@ public final class MaintenanceRun {
     /// Returns the host's remarks. They include `INTERRUPTED` if the host awaits its work and the run's command has exited.
     public static List<Remark> remarks(Snapshot cluster, NodeName host) {
         Element document = cluster.document();
-        boolean isLeftAlone = awaitsWork(document, host) && isInterrupted(cluster);
+        boolean isAbandoned = awaitsWork(document, host) && isInterrupted(cluster);
         return Stream.of(Remark.values())
-                .filter(it -> has(document, host, it) || (it == Remark.INTERRUPTED && isLeftAlone))
+                .filter(it -> has(document, host, it) || (it == Remark.INTERRUPTED && isAbandoned))
                 .toList();
     }
 
@@ -112,11 +115,13 @@ public final class MaintenanceRun {
         Optional<NodeName> current = current(document);
         // A run whose work has failed is reported as failed, not as interrupted.
         if (current.filter(host -> has(document, host, Remark.FAILED)).isPresent()) return false;
+        // The command is needed for as long as work on some host is still to come.
         return of(document).containsValue(State.WAITING)
                 || of(document).containsValue(State.DRAINING)
                 || current.filter(host -> awaitsWork(document, host)).isPresent();
     }
 
+    /// Whether the host is empty and waits for work to be reported, rather than for a reboot.
     private static boolean awaitsWork(Element document, NodeName host) {
         return of(document).get(host) == State.WORKING && formerBoot(document, host).isEmpty();
     }
@@ -159,10 +164,11 @@ public final class MaintenanceRun {
                         .isPresent();
     }
 
-    /// Marks the work on the host as beginning again.
+    /// Marks the work on the host as beginning again. Setting the same state drops the remark of a failure and the awaited
+    /// reboot.
     public static Element working(Element document, NodeName host) {
         return of(document).get(host) == State.WORKING
-                ? with(document, host, State.WORKING)
+                ? withState(document, host, State.WORKING)
                 : document;
     }
 
@@ -197,7 +203,7 @@ public final class MaintenanceRun {
                 .orElse(document);
     }
 
-    private static List<String> ran(Element document, NodeName host) {
+    private static List<String> ranAtStart(Element document, NodeName host) {
         return RunHostState.of(document, host).map(RunHostState::ran).orElse(List.of());
     }
 
@@ -209,7 +215,7 @@ public final class MaintenanceRun {
             int position = hosts.indexOf(host) + 1;
             State state = position > 0 ? State.WAITING : State.SKIPPED;
             List<String> there = Drain.movableOn(document, host);
-            changed = new RunHostState(position, state, List.of(), there).in(changed, host);
+            changed = new RunHostState(position, state, /* words= */ List.of(), /* ran= */ there).in(changed, host);
         }
         return changed;
     }
@@ -218,7 +224,7 @@ public final class MaintenanceRun {
     public static Element withoutReturn(Element document, String resource) {
         Element changed = document;
         for (NodeName host : CibValues.hosts(document).keySet()) {
-            var others = new ArrayList<>(ran(document, host));
+            var others = new ArrayList<>(ranAtStart(document, host));
             if (others.remove(resource))
                 changed = changingHostState(changed, host, it -> it.withRan(others));
         }
@@ -227,7 +233,7 @@ public final class MaintenanceRun {
 
     /// Sets the host's state, and drops the words of its attribute that belonged to the former state. The run's options
     /// stay until the turn is over, and the remark `aborted` stays unless the host is done.
-    private static Element with(Element document, NodeName host, State state) {
+    private static Element withState(Element document, NodeName host, State state) {
         Predicate<String> isKept =
                 word ->
                         word.equals(Remark.ABORTED.toString())
@@ -236,10 +242,10 @@ public final class MaintenanceRun {
         return changingHostState(document, host, it -> it.with(state).keeping(isKept));
     }
 
-    private static Element replacing(Element document, State old, State state) {
+    private static Element withStatesReplaced(Element document, State old, State state) {
         Element changed = document;
         for (Map.Entry<NodeName, State> host : of(document).entrySet())
-            if (host.getValue() == old) changed = with(changed, host.getKey(), state);
+            if (host.getValue() == old) changed = withState(changed, host.getKey(), state);
         return changed;
     }
 
@@ -247,7 +253,7 @@ public final class MaintenanceRun {
     static boolean isOpen(Element document) {
         return !of(document).values().stream().allMatch(State::isOver)
                 || CibValues.hosts(document).keySet().stream()
-                        .anyMatch(host -> !ran(document, host).isEmpty());
+                        .anyMatch(host -> !ranAtStart(document, host).isEmpty());
     }
 
     /// Returns the host that is being drained, worked on or refilled.
@@ -260,11 +266,12 @@ public final class MaintenanceRun {
 
     /// Pauses the run: it begins no further host until it is resumed.
     public static Element paused(Element document) {
-        return replacing(document, State.WAITING, State.PAUSED);
+        return withStatesReplaced(document, State.WAITING, State.PAUSED);
     }
 
+    /// Resumes a paused run. The unhealthy VMs that have paused it are tolerated from now on.
     public static Element resumed(Element document) {
-        return replacing(RunOptions.tolerating(document), State.PAUSED, State.WAITING);
+        return withStatesReplaced(RunOptions.tolerating(document), State.PAUSED, State.WAITING);
     }
 
     /// Skips all hosts that have not begun.
@@ -273,19 +280,19 @@ public final class MaintenanceRun {
         for (var host : of(document).entrySet())
             if (!host.getValue().isOver())
                 changed = remarked(changed, host.getKey(), Remark.ABORTED);
-        return replacing(changed, State.WAITING, State.SKIPPED);
+        return withStatesReplaced(changed, State.WAITING, State.SKIPPED);
     }
 
     /// Refills the current host, although it was not worked on.
     public static Element skipped(Element document, Instant now) {
         return current(document)
-                .map(host -> with(Drain.end(document, host, now), host, State.SKIPPED))
+                .map(host -> withState(Drain.end(document, host, now), host, State.SKIPPED))
                 .orElse(document);
     }
 
     /// Refills the host after the work on it.
     public static Element worked(Element document, NodeName host, Instant now) {
-        return with(Drain.end(document, host, now), host, State.RETURNING);
+        return withState(Drain.end(document, host, now), host, State.RETURNING);
     }
 
     /// Ends the turn of a host that the operator puts back in service. The host counts as skipped if it lacks the reboot that the
@@ -302,6 +309,7 @@ public final class MaintenanceRun {
     /// Returns the CIB with the next step of the run, if that is due.
     static Optional<Element> due(ClusterView view) {
         Element document = view.document();
+        // A VM that has newly become unhealthy pauses the run, before any other step.
         List<String> unhealthy =
                 remaining(document).isEmpty()
                         ? List.of()
@@ -325,6 +333,7 @@ public final class MaintenanceRun {
     /// Drains the host. If that would interrupt resources without consent, it pauses the run instead.
     private static Element beginTurn(Snapshot cluster, NodeName host) {
         Element drained = Drain.begin(cluster.document(), host, cluster.now());
+        // With --force, the VMs may migrate even to hosts that have reported a defect.
         if (RunOptions.isForced(drained)) {
             Snapshot draining = cluster.with(drained);
             drained =
@@ -335,20 +344,21 @@ public final class MaintenanceRun {
         }
         String unaccepted = String.join(",", RunOptions.unaccepted(cluster, host, drained));
         return unaccepted.isEmpty()
-                ? with(drained, host, State.DRAINING)
+                ? withState(drained, host, State.DRAINING)
                 : changingHostState(
                         paused(cluster.document()), host, it -> it.with(UNACCEPTED, unaccepted));
     }
 
-    private static Element emptied(Snapshot cluster, NodeName host) {
+    /// Moves a host that has become empty to `WORKING`. Its boot id is noted now, because an earlier reboot does not count.
+    private static Element beginWork(Snapshot cluster, NodeName host) {
         return changingHostState(
-                with(cluster.document(), host, State.WORKING),
+                withState(cluster.document(), host, State.WORKING),
                 host,
                 it -> RunOptions.emptied(it, cluster.reports().prechecks().boot(host)));
     }
 
-    /// After the last host, moves all resources back that are still elsewhere. All at once, so that the
-    /// scheduler can solve a swap.
+    /// After the last host, moves all resources back that are still elsewhere and can return without an outage. They move
+    /// all at once, so that the scheduler can solve a swap.
     private static Optional<Element> moveAllBack(ClusterView view) {
         Element document = view.document();
         Element changed = document;
@@ -356,7 +366,7 @@ public final class MaintenanceRun {
             // A skipped host still has the operator's reason for the run.
             if (of(document).containsKey(host) && !Drain.isOn(document, host))
                 changed = Drain.withoutReason(changed, host);
-            List<String> ran = ran(document, host);
+            List<String> ran = ranAtStart(document, host);
             if (ran.isEmpty()) continue;
             List<String> there = Drain.movableOn(document, host);
             for (String resource : ran)
@@ -375,7 +385,7 @@ public final class MaintenanceRun {
         return switch (of(document).get(host)) {
             case DRAINING ->
                     isReadyForWork(view, host) && view.allowsChange()
-                            ? Optional.of(emptied(view.snapshot(), host))
+                            ? Optional.of(beginWork(view.snapshot(), host))
                             : Optional.empty();
             case WORKING ->
                     formerBoot(document, host)
@@ -387,7 +397,7 @@ public final class MaintenanceRun {
                     view.host(host) instanceof HostState.Active
                                     && view.isSettled(host)
                                     && view.allowsChange()
-                            ? Optional.of(with(document, host, State.DONE))
+                            ? Optional.of(withState(document, host, State.DONE))
                             : Optional.empty();
             case null, default -> Optional.empty();
         };

@@ -90,7 +90,9 @@ public final class Restart {
         // Before this host has joined, every resource seems stopped.
         if (!CibValues.isAnyHostOnline(document)) return Optional.empty();
 
-        // A resource that is still active can't be stopped if nothing more is planned for it.
+        // The stop ends if its rule has expired, if the resource is down, or if the resource is
+        // still active although nothing more is planned for it. In the last case it can't be
+        // stopped.
         return resources(document).stream()
                 .filter(resource ->
                         isExpired(document, resource, view.now())

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 /// All [XenDomainReport]s of a host, as it publishes them: `1798171200 vm1 vm1--incoming 7 PAUSED false 5f3a-in-7,…`. An entry has
 /// the time, the resource, the domain's name, id and state, whether `xl` is sending the domain, and the report's marks.
+/// The marks are tokens by which hosts prove that one report is newer than another, before a leftover domain is removed.
 ///
 /// @param at is rounded down, so that equal reports give the same text within a minute
 public record XenReport(Instant at, List<XenDomainReport> domains) {

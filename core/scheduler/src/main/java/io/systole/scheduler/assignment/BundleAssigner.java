@@ -31,13 +31,18 @@ final class BundleAssigner {
         this.instances = instances;
     }
 
+    /// Places all parts of the bundle.
+    ///
+    /// @param wanted a node that a part takes if its score is as high as the best
+    /// @return always empty, because a bundle has no node of its own
     Optional<Node> assign(Bundle bundle, Optional<Node> wanted, AssignmentMode mode) {
         builder.begin(bundle);
+        // Record the scores for the score output.
         builder.noteScores(ScoreLine.Stage.BUNDLE, bundle);
         List<Resource> containers = new ArrayList<>();
         for (Bundle.Replica replica : bundle.replicas()) containers.add(replica.container());
         containers = MergeSort.sorted(containers, context.instanceOrder());
-        instances.assign(bundle, containers, containers.size(), bundle.perHost());
+        instances.assign(bundle, containers, /* total= */ containers.size(), bundle.perHost());
         // Placing an instance would place its whole clone first, unless that clone is marked as
         // being placed.
         bundle.inner().ifPresent(builder::begin);
@@ -49,6 +54,7 @@ final class BundleAssigner {
         return Optional.empty();
     }
 
+    /// Places the address, the connection and the inner instance of a replica whose container is placed.
     private void assignParts(Bundle.Replica replica, Optional<Node> wanted, AssignmentMode mode) {
         replica.address().ifPresent(address -> context.assign(address, wanted, mode));
         replica.connection()
@@ -79,8 +85,8 @@ final class BundleAssigner {
                         "#uname",
                         Role.UNKNOWN,
                         Role.UNKNOWN,
-                        true,
-                        false));
+                        /* influence= */ true,
+                        /* explicit= */ false));
     }
 
     /// Confines an inner instance to the node that its container provides. It gets INFINITY there, unless it has reached
@@ -88,12 +94,13 @@ final class BundleAssigner {
     private void restrictTo(Node inside, Primitive instance) {
         NodeScores scores = builder.scores(instance);
         for (Node node : scores.nodes()) {
-            if (node != inside) scores.ban(node, Cause.BUNDLE, "");
+            if (node != inside) scores.ban(node, Cause.BUNDLE, /* detail= */ "");
             else if (!hasFailedTooOften(instance, node))
-                scores.set(node, Score.INFINITY, Cause.BUNDLE, "");
+                scores.set(node, Score.INFINITY, Cause.BUNDLE, /* detail= */ "");
         }
     }
 
+    /// Whether the instance has reached its `migration-threshold` on the node. A threshold of 0 means no limit.
     private boolean hasFailedTooOften(Primitive instance, Node node) {
         int threshold = instance.options().migrationThreshold();
         if (threshold == 0 || context.situation.of(instance).failureIgnored()) return false;
@@ -110,7 +117,7 @@ final class BundleAssigner {
             boolean own =
                     bundle.replicas().stream()
                             .anyMatch(replica -> replica.node().filter(node::equals).isPresent());
-            scores.set(node, own ? Score.ZERO : Score.MINUS_INFINITY, Cause.BUNDLE, "");
+            scores.set(node, own ? Score.ZERO : Score.MINUS_INFINITY, Cause.BUNDLE, /* detail= */ "");
         }
         context.assign(inner, wanted, mode);
     }

@@ -16,6 +16,7 @@ import java.util.Optional;
 /// capacity first.
 final class ResourceOrder {
     private final AssignmentContext context;
+    /// All nodes, the best first, by their own score (−INFINITY if a node can't run anything) and their load.
     private final List<Node> bestNodes;
     private final Map<Resource, NodeScores> preferences = new HashMap<>();
 
@@ -27,7 +28,7 @@ final class ResourceOrder {
                         .sorted(
                                 context.inventory.nodes(),
                                 node -> context.builder.of(node).recordScore(),
-                                Optional.empty());
+                                /* preferred= */ Optional.empty());
     }
 
     static List<Resource> sorted(List<Resource> resources, AssignmentContext context) {
@@ -36,6 +37,7 @@ final class ResourceOrder {
         return MergeSort.sorted(resources, byPriority.thenComparing(order::comparePreferences));
     }
 
+    /// Returns the resource's scores plus the preferences of the resources that it is colocated with.
     private NodeScores preferencesOf(Resource resource) {
         return preferences.computeIfAbsent(resource, context.preferences::forSorting);
     }

@@ -34,7 +34,7 @@ public record BannedStarts(Situation situation) {
     public static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var starts = new BannedStarts(review.situation());
         return found.withBans(
-                starts.vmsWithStartBans().flatMap(vm -> starts.bans(vm, review)).toList());
+                starts.vmsWithStartBans().flatMap(vm -> starts.bansAfterPlan(vm, review)).toList());
     }
 
     private Stream<Primitive> vmsWithStartBans() {
@@ -46,7 +46,7 @@ public record BannedStarts(Situation situation) {
 
     /// Returns bans if the plan boots the VM on a forbidden node. They cover that node, and the other forbidden nodes
     /// except those on which the VM is active, because it may stay there.
-    private Stream<Holds.Ban> bans(Primitive vm, PlanReview review) {
+    private Stream<Holds.Ban> bansAfterPlan(Primitive vm, PlanReview review) {
         List<Node> homes = situation.of(vm).active();
         var actions = review.analysis().chosen(vm);
         // If an active VM has a start but no stop, that start is already under way.
@@ -63,6 +63,8 @@ public record BannedStarts(Situation situation) {
                 .flatMap(target -> bans(vm, it -> it == target || !homes.contains(it)));
     }
 
+    /// Returns the VM's bans for the nodes that `which` accepts. An outdated disk is an error in the definition on all
+    /// hosts, so it bans every node. Otherwise only the listed hosts are banned.
     private Stream<Holds.Ban> bans(Primitive vm, Predicate<Node> which) {
         StartBans bans = situation.of(vm).unfit().startBans();
         if (!bans.disks().isEmpty())

@@ -19,12 +19,14 @@ import java.util.List;
 /// Adds the bans that follow from holds and colocations. If web is held on node1, a resource that must not run with web is banned
 /// from node1. A stopped resource that web must run with is banned from all other nodes.
 public record PlacementBans(Situation situation, Assignment assignment, RunningResources running) {
+    /// Returns the restrictions that this round has `found` so far, with the bans that follow from them and from earlier
+    /// rounds.
     public static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var bans = new PlacementBans(review.situation(), review.assignment(), review.running());
-        return found.withBans(bans.of(found.addedTo(review.holds())));
+        return found.withBans(bans.bansFor(found.addedTo(review.holds())));
     }
 
-    private List<Holds.Ban> of(Holds holds) {
+    private List<Holds.Ban> bansFor(Holds holds) {
         var bans = new ArrayList<Holds.Ban>();
         for (FixedPlacement hold : holds.all())
             for (Colocation colocation : running.colocations(hold.resource())) {

@@ -16,6 +16,7 @@ record UnrecoveredInstance(PlanReview review) implements TargetRule {
     public Optional<BanReason> rejectionOf(Primitive resource, Node target) {
         return review.needs().of(resource).stream()
                 .filter(it -> it.kind() == Need.Kind.ORDERING && it.resource() instanceof Clone)
+                // Skip the needs that apply only while the resource is promoted.
                 .filter(it -> !it.whenPromoted())
                 .flatMap(it -> it.resource().primitives().stream())
                 .filter(it -> awaitsRecovery(it, target))
@@ -23,6 +24,8 @@ record UnrecoveredInstance(PlanReview review) implements TargetRule {
                 .map(BanReason.InstanceNotReady::new);
     }
 
+    /// Whether the instance has failed on the node, and its stop is required but can't happen in this transition. An
+    /// unmanaged or blocked instance does not count, because the cluster does not recover it.
     private boolean awaitsRecovery(Primitive instance, Node node) {
         var activity = review.situation().of(instance);
         if (!activity.failed() || !activity.active().contains(node)) return false;

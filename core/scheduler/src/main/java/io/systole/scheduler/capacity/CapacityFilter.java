@@ -34,6 +34,8 @@ public record CapacityFilter(List<Node> tooSmall, Optional<Node> recommended) {
         return CapacityNeed.of(together, placements, needs);
     }
 
+    /// Applies the rule to the nodes that are usable and not banned for the resource.
+    ///
     /// @param need the utilization of the resource
     /// @param needOfAll the utilization of the resource and of all that must run on its node
     /// @param policy decides which of several equally capable nodes is recommended
@@ -49,7 +51,7 @@ public record CapacityFilter(List<Node> tooSmall, Optional<Node> recommended) {
         for (Node node : scores.nodes()) if (placements.isOpen(node, scores)) open.add(node);
         var tooSmallForAll = tooSmall(open, needOfAll, free);
         if (tooSmallForAll.size() < open.size())
-            return new CapacityFilter(tooSmallForAll, Optional.empty());
+            return new CapacityFilter(tooSmallForAll, /* recommended= */ Optional.empty());
         // Pacemaker breaks a tie by the order of its hash table. Under continuity a tie recommends
         // no node, so that it gives a resource no reason to move.
         var recommended =
@@ -83,6 +85,7 @@ public record CapacityFilter(List<Node> tooSmall, Optional<Node> recommended) {
         Optional<Node> best = Optional.empty();
         boolean tied = false;
         for (Node node : nodes) {
+            // Negative if the node has more free capacity than the best one so far.
             int order =
                     best.isEmpty()
                             ? -1

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Calculates the node preferences that a resource passes on to another one with which it is colocated.
+/// Calculates the node preferences that a resource, the *source*, passes on to another one, the *target*, with which it is
+/// colocated. For example, if web must run with db and prefers node1, db prefers node1, too.
+///
+/// A *place* is a set of nodes with the same value of the colocation's node attribute; by default, a single node.
 final class NodePreferences {
     private final Placements placements;
     private final SamePlace places;
@@ -37,7 +40,8 @@ final class NodePreferences {
     /// @param via    the colocation through which the preferences are passed on
     /// @param target the resource that gets the preferences
     /// @param scores the target's scores; only their nodes count
-    /// @param factor the fraction of a preference that remains after the colocations on the path have weakened it
+    /// @param factor the fraction of a preference that remains after the colocations on the path have weakened it;
+    ///     negative if the resources avoid each other
     List<Preference> of(
             Resource source, Colocation via, Resource target, NodeScores scores, float factor) {
         var weakened = new ArrayList<Preference>();
@@ -113,7 +117,7 @@ final class NodePreferences {
             for (Location.NodeScore nodeScore : location.nodeScores())
                 all.add(
                         nodeScore.node(),
-                        Score.ZERO,
+                        /* ofNode= */ Score.ZERO,
                         nodeScore.score(),
                         Cause.LOCATION,
                         location.id());

@@ -58,7 +58,7 @@ final class ColocationReader {
                     definition.attribute("node-attribute").orElse(DEFAULT_ATTRIBUTE),
                     RoleFilter.read(definition.attribute("rsc-role")),
                     RoleFilter.read(definition.attribute("with-rsc-role")),
-                    null);
+                    /* influential= */ null);
         }
     }
 
@@ -68,6 +68,7 @@ final class ColocationReader {
         return attributes;
     }
 
+    /// Parses a score, which may be a colour of node health. A missing score is 0, and an invalid one is empty.
     private Optional<Score> scoreOf(Optional<String> text) {
         return text.isEmpty() ? Optional.of(Score.ZERO) : health.parse(text.get());
     }
@@ -95,15 +96,18 @@ final class ColocationReader {
             if (member.isEmpty()) return;
             if (score.isNegative()) {
                 for (int j = 0; j < i; j++)
-                    pair(definition, set, member, targets.find(members.get(j)), score, member);
+                    pair(definition, set, member, targets.find(members.get(j)), score, /* influential= */ member);
             } else if (i > 0) {
                 var before = targets.find(members.get(i - 1));
-                if (reversed) pair(definition, set, before, member, score, member);
-                else pair(definition, set, member, before, score, member);
+                if (reversed) pair(definition, set, before, member, score, /* influential= */ member);
+                else pair(definition, set, member, before, score, /* influential= */ member);
             }
         }
     }
 
+    /// Colocates two members of one set, both in the set's role.
+    ///
+    /// @param influential the later member, whose meta-attribute `critical` is the default of `influence`
     private void pair(
             ColocationDefinition definition,
             ResourceSet set,
@@ -145,7 +149,7 @@ final class ColocationReader {
                         DEFAULT_ATTRIBUTE,
                         dependentRole,
                         primaryRole,
-                        null);
+                        /* influential= */ null);
             }
         }
     }
@@ -193,6 +197,6 @@ final class ColocationReader {
                         dependentRole.get(),
                         primaryRole.get(),
                         influence,
-                        true));
+                        /* explicit= */ true));
     }
 }

@@ -50,22 +50,25 @@ final class LocationReader {
         }
     }
 
+    /// Reads a location for an id. A tag or template stands for the set of its members.
     private void readNamed(LocationDefinition definition, String id) {
         if (!targets.membersOf(id).isEmpty()) {
             readSets(definition, List.of(targets.setOf(id, Map.of())));
         } else {
             targets.find(id)
                     .ifPresent(resource ->
-                            locate(definition, definition.attributes(), resource, List.of()));
+                            locate(definition, definition.attributes(), resource, /* groups= */ List.of()));
         }
     }
 
+    /// Reads a location for each member of the sets. An unknown member ends the reading, but the earlier members keep their
+    /// locations.
     private void readSets(LocationDefinition definition, List<ResourceSet> sets) {
         for (ResourceSet set : sets) {
             for (String member : set.members()) {
                 var resource = targets.find(member);
                 if (resource.isEmpty()) return;
-                locate(definition, set.attributes(), resource.get(), List.of());
+                locate(definition, set.attributes(), resource.get(), /* groups= */ List.of());
             }
         }
     }
@@ -108,6 +111,8 @@ final class LocationReader {
         }
     }
 
+    /// Creates the location of a rule. Each node on which the rule passes gets the rule's `score`, or the value of the node
+    /// attribute that `score-attribute` names.
     private void readRule(
             LocationDefinition definition,
             Condition.Rule rule,
@@ -148,6 +153,8 @@ final class LocationReader {
                         .onNode(node.attributes()));
     }
 
+    /// Whether the condition compares with a parameter of the resource (`value-source=param`). Only then are the parameters
+    /// resolved for each node.
     private static boolean asksForParameters(Condition condition) {
         return switch (condition) {
             case Condition.Rule rule ->
@@ -194,6 +201,8 @@ final class LocationReader {
                     case "exclusive" -> ResourceDiscovery.EXCLUSIVE;
                     default -> ResourceDiscovery.ALWAYS;
                 };
+        // A standing location is a plain, lasting preference: no move or ban command has created
+        // it, and it can't change by itself. Under continuity no service is stopped for one.
         boolean isStanding =
                 !definition.id().startsWith(RequestedLocation.PREFER)
                         && !definition.id().startsWith(RequestedLocation.BAN)

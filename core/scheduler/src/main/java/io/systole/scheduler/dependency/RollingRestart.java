@@ -48,6 +48,7 @@ record RollingRestart(
         return serving.countStayingUp(ordering) + movers.size() - ordering.minimum();
     }
 
+    /// Returns the ordering's `first` resources that move by stop and start, and can be staggered.
     private List<Resource> movers(Ordering.AtLeast ordering) {
         var movers = new ArrayList<Resource>();
         for (Event first : ordering.firsts())
@@ -70,6 +71,8 @@ record RollingRestart(
         return isHealthy && !waitsForSiblings(resource);
     }
 
+    /// Whether the resource belongs to a clone that dictates the sequence of its instances: it is ordered, or all its
+    /// instances stop before any starts.
     private boolean waitsForSiblings(Resource resource) {
         for (Resource at = resource; at.parent().isPresent(); at = at.parent().get())
             if (at.parent().get() instanceof Clone clone)

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 ///
 /// While that replica keeps running, the dependant is not restarted when another replica fails or returns. Pacemaker restarts the
 /// dependant, because Pacemaker treats the bundle as one resource.
+///
+/// An [Event] is one side of an ordering: a resource with a task, such as the start of the bundle.
 record UsedReplicas(Situation situation, Assignment assignment) {
     /// Returns the operations of the replica that the dependant relies on. That replica must keep running on the dependant's
     /// future node. Returns none if there is no such replica; the dependant then depends on the whole bundle.
@@ -29,9 +31,9 @@ record UsedReplicas(Situation situation, Assignment assignment) {
             return List.of();
         Node home = situation.of(user).active().getFirst();
         Node target = assignment.node(user).orElseThrow();
-        boolean usesItsOwn = supplier.replicas().stream().anyMatch(it -> isOn(it, home));
+        boolean hasLocalReplica = supplier.replicas().stream().anyMatch(it -> isOn(it, home));
         return supplier.replicas().stream()
-                .filter(it -> !usesItsOwn || isOn(it, target))
+                .filter(it -> !hasLocalReplica || isOn(it, target))
                 .filter(it -> lasts(it, bundle.task()))
                 .findFirst()
                 .map(it -> operations(it, bundle.task()))
@@ -98,6 +100,7 @@ record UsedReplicas(Situation situation, Assignment assignment) {
                 .toList();
     }
 
+    /// Whether the primitive is healthy, runs on one node, and keeps running there.
     private boolean stays(Primitive primitive) {
         var activity = situation.of(primitive);
         var node = assignment.node(primitive);

@@ -19,6 +19,8 @@ public record ConstraintEffects(
     }
 
     /// @param resources the dependent primitives
+    /// @param before the state at present
+    /// @param after the state after the plan
     public record Colocated(
             String id,
             String dependent,

@@ -32,7 +32,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// Finds the causes that lie in a single resource or node: its settings, failures and state. A part of [CauseSearch].
+/// Finds the causes that lie in a single resource or node: its settings, failures and state. A part of [CauseSearch],
+/// which answers `why`. A [Cause] is a [Reason] with the causes behind it (`causedBy`), or with none (`asLeaf`).
 final class OwnCauses {
     private final Situation situation;
     private final Inventory inventory;
@@ -52,6 +53,7 @@ final class OwnCauses {
     List<Cause> of(Primitive primitive) {
         String name = primitive.plainName();
         var activity = situation.of(primitive);
+        // If the resource's location is in doubt, that is its only cause.
         String detail =
                 UncertainVmFinder.of(situation, primitive)
                         .map(it -> it.fact() + ". " + it.advice())
@@ -71,7 +73,7 @@ final class OwnCauses {
         var found = new ArrayList<Cause>();
         for (Node node : activity.active())
             if (situation.of(node).maintenance() && !situation.of(node).online())
-                found.add(new Reason.MayStillRun(name, node.name(), true).asLeaf());
+                found.add(new Reason.MayStillRun(name, node.name(), /* maintenance= */ true).asLeaf());
         if (primitive.isRemoved()) found.add(new Reason.Removed(name).asLeaf());
         if (activity.blocked())
             found.add(
@@ -81,12 +83,13 @@ final class OwnCauses {
         if (!assignment.isManaged(primitive)) found.addAll(unmanaged(primitive));
         if (inventory.options().stopAll()) found.add(new Reason.EverythingStopped().asLeaf());
         if (primitive.targetRole() == Role.STOPPED)
-            found.add(new Reason.Disabled(name, true).causedBy(setting(primitive, "target-role")));
+            found.add(new Reason.Disabled(name, /* requested= */ true).causedBy(setting(primitive, "target-role")));
         found.addAll(tickets(primitive));
         return found;
     }
 
-    /// Warns that the resource may still run on a lost node. Without fencing, the plan assumes that it has stopped.
+    /// Warns that the resource may still run on a lost node, because its last operation there succeeded and was no stop.
+    /// Without fencing, the plan assumes that it has stopped.
     List<Cause> unfenced(Primitive primitive) {
         if (inventory.options().fencingEnabled() || !primitive.isUnique()) return List.of();
         return inventory.nodes().stream()
@@ -103,7 +106,7 @@ final class OwnCauses {
                                                 && !it.task().equals(Task.STOP))
                                 .isPresent())
                 .map(node ->
-                        new Reason.MayStillRun(primitive.plainName(), node.name(), false).asLeaf())
+                        new Reason.MayStillRun(primitive.plainName(), node.name(), /* maintenance= */ false).asLeaf())
                 .toList();
     }
 
@@ -151,6 +154,7 @@ final class OwnCauses {
         for (Node node : situation.of(primitive).active())
             if (situation.of(node).maintenance())
                 why.add(unfit(node, Reason.NodeState.MAINTENANCE, List.of()));
+        // The nearest of the resource and its parents that is configured as unmanaged.
         Resource owner =
                 primitive.lineage().stream()
                         .filter(it -> it.options().unmanaged())
@@ -162,6 +166,7 @@ final class OwnCauses {
             why.addAll(setting(owner, name));
         String value = primitive.meta(name).orElse("");
         // The member has a setting of its own, which its unmanaged parent overrides.
+        // Reason.Leftover is such a forgotten setting, not the leftover of a migration.
         if (owner != primitive && !value.isEmpty())
             why.add(new Reason.Leftover(primitive.baseId(), name, value, owner.baseId()).asLeaf());
         if (primitive.isRemoved() && !options.stopRemoved())
@@ -310,6 +315,8 @@ final class OwnCauses {
             Predicate<FailedOperation> goesThere =
                     it -> to.isSame(it.entry().attribute("migrate_target", ""));
             var why = failures(goesThere.and(it -> it.resource() == resource));
+            // The current node was the source of the failed migration, unless the resource has
+            // moved since.
             var source = situation.currentNode(resource).filter(_ -> !failed.hasMigratedSince());
             if (why.isEmpty() && source.isPresent() && failed.error().isPresent())
                 why =
@@ -319,7 +326,7 @@ final class OwnCauses {
                                                 source.get().name(),
                                                 Task.MIGRATE_TO,
                                                 failed.error().map(withoutSecrets).orElseThrow(),
-                                                Optional.empty())
+                                                /* detail= */ Optional.empty())
                                         .asLeaf());
             var reason = new Reason.MigrationFailed(resource.id(), to, failed.failures(), until);
             if (wanted.test(failed)) found.add(reason.causedBy(why));
@@ -334,10 +341,11 @@ final class OwnCauses {
                 .toList();
     }
 
+    /// Returns the cause for a ticket that the resource lacks. A ticket that is granted, but doesn't count, is on standby.
     Cause ticket(Resource resource, String ticket) {
         var state = situation.tickets().get(ticket);
         return new Reason.TicketMissing(
-                        resource.plainName(), ticket, state != null && state.isGranted())
+                        resource.plainName(), ticket, /* standby= */ state != null && state.isGranted())
                 .asLeaf();
     }
 
@@ -391,7 +399,7 @@ final class OwnCauses {
                         .fencing()
                         .filter(_ -> state == Reason.NodeState.UNCLEAN)
                         .map(it -> it.reason().words());
-        return new Reason.NodeUnfit(node.name(), state, detail, condition.online()).causedBy(why);
+        return new Reason.NodeUnfit(node.name(), state, detail, /* answers= */ condition.online()).causedBy(why);
     }
 
     private static Reason.NodeState state(NodeCondition condition) {

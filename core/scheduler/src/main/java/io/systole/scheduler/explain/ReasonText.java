@@ -45,7 +45,7 @@ final class ReasonText {
             case Reason.TooManyFailures(var name, var node, var count, var most) ->
                     "%s has failed too often on %s (fail count %s, migration-threshold %s)"
                             .formatted(name, node, Score.of(count), Score.of(most));
-            case Reason.NoRoom it -> it.node() + " has no room for " + it.resource() + needs(it);
+            case Reason.NoRoom it -> it.node() + " has no room for " + it.resource() + shortages(it);
             case Reason.NoCapacity(var node, var names) ->
                     "%s declares no capacity for %s, so by placement-strategy it has no room"
                             .formatted(node, NameList.and(names));
@@ -65,7 +65,7 @@ final class ReasonText {
             case Reason.NodeIsFull(var name, var node, var most) ->
                     "%s has as many instances of %s as it may have: %d".formatted(node, name, most);
             case Reason.Follows(var name, var tie, var bond, var other) ->
-                    name + tie(tie) + other.name() + bracket(bond) + ", and " + other.clause();
+                    name + tie(tie) + other.name() + inParentheses(bond) + ", and " + other.clause();
             case Reason.NotInterleaved(var name, var partner) ->
                     "each instance of %s depends on all instances of %s, because %1$s lacks interleave=true"
                             .formatted(name, partner);
@@ -73,7 +73,7 @@ final class ReasonText {
                     name
                             + " waits for "
                             + (partner.equals(name) ? "itself" : partner)
-                            + bracket(bond);
+                            + inParentheses(bond);
             case Reason.WaitsForService(var name, var partner, var until) ->
                     "%s waits for %s, until %s at the latest"
                             .formatted(
@@ -273,6 +273,7 @@ final class ReasonText {
         };
     }
 
+    /// Describes a ban by the score that causes it. `nodes` is a text, so that a caller can name several nodes at once.
     static String banned(Reason.Banned ban, String nodes) {
         ScorePart by = ban.by();
         String fact = ban.resource() + " may not run on " + nodes;
@@ -285,6 +286,7 @@ final class ReasonText {
                 + (by.points().isMinusInfinity() ? "" : " (any negative total bans a node)");
     }
 
+    /// Returns a hint at what has set a node attribute.
     private static String writer(Reason.Attribute it) {
         return switch (it.writer()) {
             case FENCE_HANDLER ->
@@ -312,7 +314,7 @@ final class ReasonText {
         };
     }
 
-    private static String needs(Reason.NoRoom room) {
+    private static String shortages(Reason.NoRoom room) {
         if (room.shortages().isEmpty()) return " and all that must run with it";
         return room.shortages().stream()
                 .map(it ->
@@ -346,6 +348,7 @@ final class ReasonText {
     }
 
     private static String outweighed(Reason.Outweighed it) {
+        // An infinite score decides alone, so the other scores are not listed.
         var mandatory =
                 it.otherContributions().stream()
                         .filter(part -> part.points().isInfinity())
@@ -378,6 +381,7 @@ final class ReasonText {
         };
     }
 
+    /// Explains why a resource stays on its node: by the scores that favour the node, if there are any.
     private static String stays(Reason.Stays it) {
         var wanted = it.contributions().stream().map(ScorePart::name).distinct().toList();
         if (!wanted.isEmpty()) return it.node() + " is preferred: " + list(wanted);
@@ -386,11 +390,13 @@ final class ReasonText {
                 : "no other host can run it";
     }
 
+    /// Describes the location constraint that an operator's command has created. A pin or ban without an end may have been
+    /// forgotten, so its id is named.
     private static String requested(Reason.Requested it) {
         var request = it.request();
         String note = it.detail().map(text -> " (" + text + ")").orElse("");
-        String left = ", with no expiry: a move, ban or pin has left '" + request.id() + "' behind";
-        String end = request.until().map(time -> " until " + time + note).orElse(note + left);
+        String noExpiry = ", with no expiry: a move, ban or pin has left '" + request.id() + "' behind";
+        String end = request.until().map(time -> " until " + time + note).orElse(note + noExpiry);
         return switch (request.kind()) {
             case PIN -> it.resource() + " is pinned to " + request.node() + end;
             case AVOID -> it.resource() + " is banned from " + request.node() + end;
@@ -398,7 +404,7 @@ final class ReasonText {
         };
     }
 
-    private static String bracket(Optional<ResourceLink> bond) {
+    private static String inParentheses(Optional<ResourceLink> bond) {
         return bond.map(it -> " (" + it.describe() + ")").orElse("");
     }
 

@@ -16,10 +16,11 @@ import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 
-/// Applies the fencing of a node to the resources' actions: stops and demotions on that node become pseudo-actions. Starts with
-/// `requires=fencing`, on any node, wait for the fencing.
+/// Applies the fencing of a node to the resources' actions: stops and demotions on that node become pseudo-actions, because
+/// the fencing *implies* them. Starts with `requires=fencing`, on any node, wait for the fencing.
 ///
-/// `draft.order(side(a), side(b), …)` puts `a` before `b`; each [OrderFlag] says what else that implies.
+/// `draft.order(side(a), side(b), …)` puts `a` before `b`. The flag `PLAIN` does only that, and `GATE` also blocks `b` if
+/// `a` can't run. `CLUSTER_MADE` keeps an order between a guest node and its VM, which would otherwise be dropped.
 final class FencingConsequences {
     private final PlanDraft draft;
     private final Situation situation;
@@ -44,6 +45,7 @@ final class FencingConsequences {
         }
     }
 
+    /// Orders the resource's actions after the fencing, if their prerequisite calls for it.
     private void delayStarts(Primitive resource, Node node, Action fence) {
         for (Action action : List.copyOf(draft.actionsOf(resource))) {
             if (isMigration(action) && assignment.of(node).isBeingEvacuated()) continue;
@@ -97,6 +99,8 @@ final class FencingConsequences {
                 .ifPresent(whole -> draft.order(side(fence), side(whole), OrderFlag.CLUSTER_MADE));
     }
 
+    /// Replaces the demotions on the node by the fencing. As in Pacemaker, a healthy instance on a clean, online node is
+    /// still demoted for real.
     private void implyDemotes(Primitive resource, Node node, Action fence) {
         var condition = assignment.of(node);
         boolean implied =

@@ -35,16 +35,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Holds the resources that a plan would stop or demote although a dependant that keeps running needs them. For example, if web
-/// stays on a drained node, its file system stays, too.
+/// Holds the resources that a plan would stop or demote although a dependant that keeps running needs them. For example, if
+/// web stays on a drained node, its file system stays, too.
 ///
 /// Why the dependant stays does not matter: it may wait for another attempt to migrate, or be in doubt, held, blocked or
 /// unmanaged.
+///
+/// A [Need] comes from a colocation or an ordering. It may ask for a promoted resource (`promoted`), or apply only while
+/// the dependant is promoted (`whenPromoted`). An ordering with a *minimum* is met if that many of its first resources are
+/// up.
 final class NeededResources {
     private final PlanReview review;
     private final Situation situation;
     private final Needs needs;
     private final ServingInstances serving;
+    /// The actions that the reviewed plan executes, by resource.
     private final Map<Primitive, List<PlannedAction>> actions = new HashMap<>();
     private final Map<Primitive, Hold> newHolds = new LinkedHashMap<>();
     private final ArrayDeque<Primitive> toExamine = new ArrayDeque<>();
@@ -60,13 +65,14 @@ final class NeededResources {
                             it -> actions.computeIfAbsent(it, _ -> new ArrayList<>()).add(action));
     }
 
+    /// Returns the restrictions that this round has found so far, with the holds of this class added.
     static PlanRestrictions extend(PlanReview review, PlanRestrictions earlier) {
-        return earlier.withFixedPlacements(new NeededResources(review).holds());
+        return earlier.withFixedPlacements(new NeededResources(review).findHolds());
     }
 
     /// Examines every primitive, and holds what it needs. A newly held resource stays, too, so it is examined again.
-    private List<Hold> holds() {
-        if (actions.keySet().stream().noneMatch(it -> goesDown(it, true))) return List.of();
+    private List<Hold> findHolds() {
+        if (actions.keySet().stream().noneMatch(it -> goesDown(it, /* fromPromoted= */ true))) return List.of();
         for (Resource resource : situation.inventory().all())
             if (resource instanceof Primitive primitive) toExamine.add(primitive);
         while (!toExamine.isEmpty()) {
@@ -147,7 +153,9 @@ final class NeededResources {
                 .stream();
     }
 
-    /// Returns the instances that a dependant on the node needs. If any instance would do, returns one only if all would go down.
+    /// Returns the instances that a dependant on the node needs: those on that node, if there are any. Otherwise any
+    /// instance would do. One is then returned only if all would go down: the last healthy one, preferably on a node that
+    /// does not shut down.
     private Stream<Primitive> inUse(List<Primitive> instances, Node node, Need need) {
         var used = serving.among(instances, List.of(node));
         if (used.isLocal()) return used.instances().stream();
@@ -172,10 +180,12 @@ final class NeededResources {
                     leaving.add(first.resource());
             } else if (!up.isEmpty() && !lacksMember(first.resource(), up)) lacking--;
         }
+        // Those of the leaving resources that start again. If there are more of them than are
+        // lacking, they can take turns, and none has to be held.
         long moving =
                 leaving.stream()
                         .filter(it ->
-                                partsUp(it, false).stream()
+                                partsUp(it, /* promoted= */ false).stream()
                                         .allMatch(part -> isPlanned(part, Task.START)))
                         .count();
         return lacking <= 0 || moving > lacking
@@ -183,6 +193,7 @@ final class NeededResources {
                 : leaving.stream().sorted(comparing(this::isOnLeavingNode)).limit(lacking).toList();
     }
 
+    /// Whether the resource is a group that is only partly up, and so does not count for a minimum.
     private static boolean lacksMember(Resource resource, List<Primitive> up) {
         return resource instanceof Group group && !up.containsAll(group.members());
     }
@@ -193,6 +204,7 @@ final class NeededResources {
                 .anyMatch(node -> situation.of(node).shuttingDown());
     }
 
+    /// Returns the resource's active primitives; with `promoted`, only the promoted ones.
     private List<Primitive> partsUp(Resource resource, boolean promoted) {
         var up = new ArrayList<Primitive>();
         resource.forEachPrimitive(part -> {
@@ -212,6 +224,7 @@ final class NeededResources {
                         || (fromPromoted && isPlanned(resource, Task.DEMOTE)));
     }
 
+    /// Whether the plan starts or promotes the resource again on the same node.
     private boolean comesBack(Primitive resource, Node node, Need need) {
         return isPlanned(resource, need.promoted() ? Task.PROMOTE : Task.START)
                 && review.assignment().node(resource).filter(node::equals).isPresent();
@@ -233,7 +246,9 @@ final class NeededResources {
                         situation.of(it).active().contains(node) && mustStopForRecovery(it, seen));
     }
 
-    /// Holds a needed resource. If an earlier round's hold was not enough, the new hold also exempts the resource from orderings.
+    /// Holds a needed resource, unless it is unhealthy, lacks its quorum or ticket (`mustStop`), or has to stop for a
+    /// recovery. The first hold only fixes its node. If an earlier round's hold was not enough, the new one also keeps it
+    /// running whatever its own dependencies do.
     private void hold(Primitive needed, Primitive dependant, Node node) {
         if (!review.running().isHealthy(needed) || review.running().mustStop(needed)) return;
         if (mustStopForRecovery(needed, new HashSet<>())) return;

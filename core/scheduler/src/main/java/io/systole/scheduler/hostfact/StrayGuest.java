@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 ///
 /// @param hosts    the hosts that report the guest
 /// @param recorded the host on which the histories show the VM running, if that differs from the only host that reports the guest
-/// @param isHidden the agent on one of the hosts can't find it
+/// @param isHidden whether the resource agent on one of the hosts can't find the guest, so that probes miss it
 /// @param stop     the command that ends the guest at once, on the host where the command is run
 public record StrayGuest(
         String resource,
@@ -62,24 +62,24 @@ public record StrayGuest(
     /// start.
     public UncertainVm asUncertainVm() {
         NodeName host = recorded.orElse(hosts.getFirst());
-        String wayOut =
+        String hiddenGuestAdvice =
                 "; the cluster then takes it over without a restart. If it does not run there, stop systoled on %s"
                         .formatted(host);
         return new UncertainVm(
                 resource,
                 host,
-                Stream.concat(hosts.stream(), recorded.stream())
+                /* source= */ Stream.concat(hosts.stream(), recorded.stream())
                         .filter(it -> !it.equals(host))
                         .findFirst(),
-                "it " + finding(),
-                Optional.empty(),
-                isHidden && !runsTwice() ? remedy() + wayOut : remedy(),
-                remedy(),
+                /* fact= */ "it " + finding(),
+                /* cause= */ Optional.empty(),
+                /* remedy= */ isHidden && !runsTwice() ? remedy() + hiddenGuestAdvice : remedy(),
+                /* firstStep= */ remedy(),
                 runsTwice()
                         ? UncertainVm.CleanUp.RESTARTS
                         : isHidden
                                 ? UncertainVm.CleanUp.LEAVES_REPORT
                                 : UncertainVm.CleanUp.HARMLESS,
-                false);
+                /* endsByItself= */ false);
     }
 }

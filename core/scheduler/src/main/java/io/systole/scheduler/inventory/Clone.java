@@ -33,7 +33,7 @@ public final class Clone extends Collective {
             boolean removed,
             Copies copies,
             boolean forcedAnonymous) {
-        super(index, id, definition, parent, meta, options, OptionalInt.empty(), removed);
+        super(index, id, definition, parent, meta, options, /* instanceNumber= */ OptionalInt.empty(), removed);
         this.copies = copies;
         this.forcedAnonymous = forcedAnonymous;
     }
@@ -56,6 +56,7 @@ public final class Clone extends Collective {
         return children().getFirst().baseId();
     }
 
+    /// Returns the rank by which Pacemaker sorts resources: 0 primitive, 1 group, 2 clone, 3 bundle.
     @Override
     public int kindRank() {
         return 2;

@@ -29,6 +29,7 @@ final class ClusterOptionsReader {
     private ClusterOptionsReader(Cib cib, RuleContext context) {
         this.cib = cib;
         NameValueTable.fillProperties(raw, cib.configuration().properties(), context);
+        // Drop the options that this release of Pacemaker knows only by another name.
         raw.keySet().removeIf(name -> cib.pacemaker().nameInsteadOf(name).isPresent());
     }
 
@@ -38,6 +39,7 @@ final class ClusterOptionsReader {
 
     private ClusterOptions options() {
         boolean fencing = flag("fencing-enabled", "stonith-enabled", true);
+        // The last argument of flag() is the default. A second name is the legacy name.
         return new ClusterOptions(
                 Collections.unmodifiableMap(raw),
                 noQuorum(fencing),
@@ -84,6 +86,8 @@ final class ClusterOptionsReader {
         return LenientParser.integer(panic).orElse(0) != 0;
     }
 
+    /// Returns the scores of red, yellow and green, in this order. Only `progressive` and `custom` let the administrator
+    /// set them.
     private Health health() {
         var strategy =
                 switch (keyword("node-health-strategy")) {

@@ -27,10 +27,12 @@ public final class Group extends Collective {
         this.collocated = collocated;
     }
 
+    /// Whether the members start in order. It is false only with the meta-attribute `ordered=false`.
     public boolean isOrdered() {
         return ordered;
     }
 
+    /// Whether the members must share a node. It is false only with the meta-attribute `collocated=false`.
     public boolean isCollocated() {
         return collocated;
     }
@@ -47,6 +49,7 @@ public final class Group extends Collective {
         return (Primitive) children().getLast();
     }
 
+    /// Returns the rank by which Pacemaker sorts resources: 0 primitive, 1 group, 2 clone, 3 bundle.
     @Override
     public int kindRank() {
         return 1;

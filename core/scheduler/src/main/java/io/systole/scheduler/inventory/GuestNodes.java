@@ -60,6 +60,8 @@ final class GuestNodes {
         if (nodes.named(name).isEmpty()) nodes.add(name, name, Node.Kind.REMOTE, Score.ZERO);
     }
 
+    /// If the primitive has `remote-node`, adds that guest node and its connection. The connection is not added if the CIB
+    /// has it already.
     private void findGuest(Element launcher, Element resources) {
         Map<String, String> meta = new HashMap<>();
         for (Element block : launcher.children())

@@ -74,6 +74,7 @@ public final class OperationOptions {
         return parameters;
     }
 
+    /// Returns the timeout; the default of 20 s is Pacemaker's.
     public Duration timeout() {
         return Duration.ofMillis(Long.parseLong(meta.getOrDefault("timeout", "20000")));
     }
@@ -99,7 +100,7 @@ public final class OperationOptions {
 
     /// Whether SBD would reset the host within seconds of a failure, however the plan handles that failure.
     public boolean failureResetsHost(ClusterOptions cluster) {
-        return cluster.sbd() == Sbd.WATCHDOG_ONLY && onFail(true) == OnFail.FENCE;
+        return cluster.sbd() == Sbd.WATCHDOG_ONLY && onFail(/* managed= */ true) == OnFail.FENCE;
     }
 
     /// Returns the configured `on-fail`. `restart-container` is ignored outside a container, and `fence` becomes `stop` if

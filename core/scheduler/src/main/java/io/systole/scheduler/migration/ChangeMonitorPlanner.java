@@ -22,11 +22,15 @@ import java.util.Optional;
 
 /// Plans the [ChangeMonitor], which can replace the restart after a parameter change (`on-change=keep`). Also marks the
 /// resource's actions, so that later plans know that the resource has not been started since the change.
+///
+/// The change monitor is a one-time monitor with the new parameters. If it finds the resource running, the change is
+/// *kept*. The meta-attributes `ChangeMonitor.NAME` and `KEPT` become notes in the step number, which later plans read in
+/// the history.
 public final class ChangeMonitorPlanner {
     private ChangeMonitorPlanner() {}
 
     /// Plans the monitor, unless a migration of the resource is unfinished or in doubt. In that case the steps that settle the
-    /// migration carry the new parameters.
+    /// migration carry the new parameters. The monitor precedes any migration, change of role or stop of the resource.
     public static void plan(
             PlanDraft draft, Situation situation, Primitive resource, Node node, int checkNumber) {
         var activity = situation.of(resource);
@@ -48,6 +52,7 @@ public final class ChangeMonitorPlanner {
                         Task.MONITOR,
                         Interval.ONCE,
                         Optional.of(node));
+        // An unindexed action is not affected by the orders of the resource's other monitors.
         Action monitor =
                 draft.addUnindexed(resource, Task.MONITOR, InconclusiveChange.INTERVAL, node);
         monitor.setMeta(ChangeMonitor.NAME, Integer.toString(checkNumber));
@@ -71,6 +76,7 @@ public final class ChangeMonitorPlanner {
         // then.
         if (checkNumber != ChangeMonitor.REMINDER || situation.of(resource).change().isKept())
             check.setMeta(ChangeMonitor.KEPT, "1");
+        // op_target_rc is the exit code that the controller expects.
         if (situation.of(resource).role() == Role.PROMOTED)
             check.setMeta("op_target_rc", Integer.toString(ExitCode.PROMOTED));
         return check;

@@ -58,16 +58,16 @@ public record MigrationConclusion(
         this(
                 places,
                 Gap.NONE,
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                false);
+                /* toProbe= */ List.of(),
+                /* attempt= */ Optional.empty(),
+                /* unconfirmed= */ Optional.empty(),
+                /* suspectCopy= */ Optional.empty(),
+                /* isDamaged= */ false);
     }
 
     MigrationConclusion damaged() {
         return new MigrationConclusion(
-                places, gap, toProbe, attempt, unconfirmed, suspectCopy, true);
+                places, gap, toProbe, attempt, unconfirmed, suspectCopy, /* isDamaged= */ true);
     }
 
     public Optional<Place> at(Node node) {

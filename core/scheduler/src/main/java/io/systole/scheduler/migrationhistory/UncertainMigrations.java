@@ -36,6 +36,11 @@ import java.util.stream.Stream;
 ///
 /// [EvidenceRules] has the exceptions. For a lost host that is about to be fenced, the worst is assumed. If the migration's
 /// history entry doesn't name both nodes, all nodes are probed, and the node that recorded the entry counts as the source.
+///
+/// An *attempt* is one history entry of a migration. Its *ends* are its source and target. The *subject* is the resource or
+/// clone instance that is examined; it is *single* if it may run only once, so that all nodes report on the same thing. A
+/// [NodeReport] has what one node has recorded since the attempt, and its *answer* is `OPEN` if that node has yet to be
+/// probed. A node is `DOWN` if it certainly runs nothing, and `LOST` if it can't be probed and will be fenced.
 public final class UncertainMigrations {
     private final OperationHistories status;
     private final InventoryBuilder inventoryBuilder;
@@ -64,7 +69,7 @@ public final class UncertainMigrations {
         return status.migrations(subject.name()).stream()
                 .filter(it -> it.entry() == entry && it.host().equals(host) && !isUntraceable(it))
                 .anyMatch(
-                        it -> it.hasFailed() || (isSuccessfulDeparture(it) && isOver(it, subject)));
+                        it -> it.hasFailed() || (isSuccessfulDeparture(it) && haveBothEndsReported(it, subject)));
     }
 
     /// Returns the sources and targets of uncertain migrations that have left the cluster while the resource may have run on
@@ -75,14 +80,14 @@ public final class UncertainMigrations {
             if (isUncertain(attempt, subject))
                 for (String end : List.of(attempt.source(), attempt.target()))
                     if (reachabilityOf(end) == NodeReachability.DOWN
-                            && mayHaveIt(attempt, end, subject))
+                            && mayHaveResource(attempt, end, subject))
                         inventoryBuilder.node(end).ifPresent(ends::add);
         return ends;
     }
 
-    /// Whether the resource may be on this end of the migration. A node without a history runs nothing, because fencing deletes
-    /// the history.
-    private boolean mayHaveIt(RecordedMigration attempt, String end, MigratedResource subject) {
+    /// Whether the resource may be on this end of the migration. Without a later answer, only the node that recorded the
+    /// attempt counts. The other end may have no history, and then runs nothing, because fencing deletes the history.
+    private boolean mayHaveResource(RecordedMigration attempt, String end, MigratedResource subject) {
         return switch (nodeReport(attempt, end, subject).answer()) {
             case RUNS, FAILED, LOST -> true;
             case ABSENT -> false;
@@ -112,15 +117,17 @@ public final class UncertainMigrations {
                         });
     }
 
-    /// Whether later results have made this successful `migrate_to` irrelevant.
-    private boolean isOver(RecordedMigration departure, MigratedResource subject) {
+    /// Whether both ends have a state that is newer than this successful `migrate_to`, so that its entry is irrelevant. A
+    /// new start or migration on the source is enough. Any other result there needs a target that is down or has a newer
+    /// result too, unless the resource has run again since.
+    private boolean haveBothEndsReported(RecordedMigration departure, MigratedResource subject) {
         var source = nodeReport(departure, departure.host(), subject);
         if (source.isSettled()) return true;
         String target = departure.target();
         return source.hasNewerResult()
                 && (reachabilityOf(target) == NodeReachability.DOWN
                         || nodeReport(departure, target, subject).hasNewerResult()
-                        || isSettled(departure, subject));
+                        || hasRunAgainSince(departure, subject));
     }
 
     private NodeReport nodeReport(
@@ -135,9 +142,9 @@ public final class UncertainMigrations {
                 status.migrations(subject.name()).stream().filter(subject::isAffectedBy).toList();
         for (RecordedMigration attempt : attempts) {
             if (isBeingCleanedUp(attempt, subject))
-                return Optional.of(placing(attempt.target(), attempt.source(), Place.LEFTOVER));
+                return Optional.of(runningOn(attempt.target(), attempt.source(), Place.LEFTOVER));
             if (isArriving(attempt, subject))
-                return Optional.of(placing(attempt.source(), attempt.target(), Place.NOT_HERE));
+                return Optional.of(runningOn(attempt.source(), attempt.target(), Place.NOT_HERE));
         }
         RecordedMigration latest = null;
         for (RecordedMigration attempt : attempts)
@@ -159,19 +166,20 @@ public final class UncertainMigrations {
                         isSuccessfulDeparture(it)
                                 && !nodeReport(it, it.source(), subject).hasNewerResult())
                 .filter(it ->
-                        isSuperseded(it, subject) || hasArrivedFromTarget(it, attempts, subject))
+                        hasRunAgainWithoutArrival(it, subject) || hasArrivedFromTarget(it, attempts, subject))
                 .flatMap(it -> inventoryBuilder.node(it.source()).stream())
                 .findFirst()
                 .map(source -> new MigrationConclusion(Map.of(source, Place.LEFTOVER)));
     }
 
-    /// Whether a later start or migration has superseded a `migrate_to` whose arrival was never recorded. The source may then
-    /// look as if it had never stopped the resource, because a pending probe replaces the record of the stop.
-    private boolean isSuperseded(RecordedMigration departure, MigratedResource subject) {
+    /// Whether the resource has run again since a `migrate_to` whose arrival was never recorded, but not on the source. The
+    /// source may then look as if it had never stopped the resource, because a pending probe replaces the record of the
+    /// stop.
+    private boolean hasRunAgainWithoutArrival(RecordedMigration departure, MigratedResource subject) {
         String target = departure.target();
         return status.arrivalOf(departure).filter(HistoryEntry::succeeded).isEmpty()
                 && !nodeReport(departure, departure.source(), subject).isSettled()
-                && isSettled(departure, subject)
+                && hasRunAgainSince(departure, subject)
                 && (reachabilityOf(target) == NodeReachability.DOWN
                         || nodeReport(departure, target, subject).hasNewerResult());
     }
@@ -222,7 +230,8 @@ public final class UncertainMigrations {
                 && answer(attempt, attempt.target(), subject) == ProbeAnswer.RUNS;
     }
 
-    private MigrationConclusion placing(String here, String other, Place there) {
+    /// Returns the conclusion that the resource runs on the node `here`, and has the state `there` on the node `other`.
+    private MigrationConclusion runningOn(String here, String other, Place there) {
         var places = new LinkedHashMap<Node, Place>();
         inventoryBuilder.node(here).ifPresent(node -> places.put(node, Place.HERE));
         inventoryBuilder.node(other).ifPresent(node -> places.put(node, there));
@@ -237,7 +246,7 @@ public final class UncertainMigrations {
     ///   source has reported the resource absent.
     private boolean isUncertain(RecordedMigration attempt, MigratedResource subject) {
         HistoryEntry last = attempt.entry();
-        if (isUntraceable(attempt) || isSettled(attempt, subject)) return false;
+        if (isUntraceable(attempt) || hasRunAgainSince(attempt, subject)) return false;
         if (last.hasFailed()) return true;
         if (!attempt.isDeparture() || !attempt.namesBothNodes()) return false;
         String source = attempt.source();
@@ -262,8 +271,9 @@ public final class UncertainMigrations {
         return !attempt.namesBothNodes() && reachabilityOf(attempt.host()) == NodeReachability.DOWN;
     }
 
-    /// Whether the migration no longer matters: the resource has since been started, migrated again, or found on a third host.
-    private boolean isSettled(RecordedMigration attempt, MigratedResource subject) {
+    /// Whether the attempt no longer matters: the resource has since been started, migrated again, or found on a third
+    /// host. `NodeReport.isSettled` means that a start or another migration has begun on that one node.
+    private boolean hasRunAgainSince(RecordedMigration attempt, MigratedResource subject) {
         return runsElsewhere(attempt, subject)
                 || status.nodes().stream()
                         .filter(node -> subject.isAffectedBy(attempt, node))
@@ -315,7 +325,7 @@ public final class UncertainMigrations {
         if (misleading.isPresent()) return misleading;
         var source = inventoryBuilder.node(attempt.source());
         var others = new LinkedHashMap<Node, ProbeAnswer>();
-        for (Node node : others(attempt, subject))
+        for (Node node : nodesBesideSource(attempt, subject))
             others.put(node, answer(attempt, node.name().value(), subject));
         ProbeAnswer atSource = answer(attempt, attempt.source(), subject);
         var nodesToProbe = new ArrayList<Node>();
@@ -324,6 +334,8 @@ public final class UncertainMigrations {
             if (answer == ProbeAnswer.OPEN) nodesToProbe.add(node);
         });
         var decision = new LocationDecision(source, atSource, others);
+        // While probes are due, the places are provisional. Afterwards the table in the class
+        // comment applies, unless each end has a clone instance of its own.
         Map<Node, Place> places =
                 !nodesToProbe.isEmpty()
                         ? decision.untilAnswered()
@@ -347,13 +359,15 @@ public final class UncertainMigrations {
                         places,
                         nodesToProbe.isEmpty() ? Gap.NONE : Gap.ANSWER,
                         nodesToProbe,
-                        Optional.empty(),
-                        unconfirmed(attempt, places, subject),
-                        rules.flatMap(EvidenceRules::suspectCopy)
+                        /* attempt= */ Optional.empty(),
+                        unconfirmedTarget(attempt, places, subject),
+                        /* suspectCopy= */ rules.flatMap(EvidenceRules::suspectCopy)
                                 .filter(_ -> atSource == ProbeAnswer.OPEN),
-                        false));
+                        /* isDamaged= */ false));
     }
 
+    /// Returns the exceptions to the table in the class comment. They apply only to a single resource whose migration has
+    /// two known, different nodes.
     private Optional<EvidenceRules> evidenceRules(
             RecordedMigration attempt, MigratedResource subject, Primitive resource) {
         if (!subject.isSingle() || !attempt.namesBothNodes()) return Optional.empty();
@@ -382,7 +396,7 @@ public final class UncertainMigrations {
     }
 
     /// Returns the target if the resource counts as running there although no arrival was recorded.
-    private Optional<Node> unconfirmed(
+    private Optional<Node> unconfirmedTarget(
             RecordedMigration attempt, Map<Node, Place> places, MigratedResource subject) {
         if (!subject.isSingle() || !attempt.namesBothNodes()) return Optional.empty();
         return inventoryBuilder
@@ -395,6 +409,8 @@ public final class UncertainMigrations {
         return nodeReport(attempt, node.name().value(), subject);
     }
 
+    /// Returns what the agents have reported: an arrival on the target, that the resource did not leave the source, or
+    /// neither.
     private ArrivalEvidence arrival(RecordedMigration attempt, MigratedResource subject) {
         if (nodeReport(attempt, attempt.target(), subject).hasArrived())
             return ArrivalEvidence.CERTAIN;
@@ -402,7 +418,7 @@ public final class UncertainMigrations {
     }
 
     /// Returns where the resource may be apart from the source: the target, or any other node if the target is unknown.
-    private List<Node> others(RecordedMigration attempt, MigratedResource subject) {
+    private List<Node> nodesBesideSource(RecordedMigration attempt, MigratedResource subject) {
         if (attempt.namesBothNodes())
             return inventoryBuilder.node(attempt.target()).stream().toList();
         if (!subject.isSingle()) return List.of();

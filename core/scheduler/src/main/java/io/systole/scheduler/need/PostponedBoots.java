@@ -22,6 +22,9 @@ import java.util.function.Predicate;
 public final class PostponedBoots {
     private PostponedBoots() {}
 
+    /// Returns the primitives whose start must wait. In the code, a need that `restartsAfterBoot` is an ordering such as
+    /// web's after db, and `down` gives the primitives that would have to boot for it.
+    ///
     /// @param isProbed whether the plan has a probe of the resource
     /// @param isStopped whether the plan stops the resource on that node anyway
     public static Set<Primitive> of(
@@ -35,6 +38,7 @@ public final class PostponedBoots {
             if (!(resource instanceof Primitive dependant) || !situation.of(dependant).isActive())
                 continue;
             if (cannotBeStoppedYet(situation.of(dependant))) notStoppable.add(dependant);
+            // The second case: only a healthy VM that the plan would not stop anyway is spared.
             if (!dependant.isMigratable() || situation.of(dependant).failed()) continue;
             for (Need need : needs.of(dependant))
                 if (need.restartsAfterBoot()
@@ -43,8 +47,9 @@ public final class PostponedBoots {
                                 dependant, situation.currentNode(dependant).orElseThrow()))
                     postponed.addAll(need.down(situation));
         }
-        // A running dependency of such a resource can't be stopped yet either, so the boots of its
-        // own dependencies wait, too.
+        // The first case. A running dependency of a resource that can't be stopped yet can't be
+        // stopped either, so the boots of its own dependencies wait, too. A clone does not boot
+        // while any of its instances runs.
         var seen = new HashSet<>(notStoppable);
         while (!notStoppable.isEmpty())
             for (Need need : needs.of(notStoppable.poll())) {
@@ -59,7 +64,8 @@ public final class PostponedBoots {
         return postponed;
     }
 
-    /// Whether the resource is migrating, or is in a doubt that probes can resolve without an operator.
+    /// Whether the resource is migrating, or is in a doubt that probes can resolve. They can't if the agent is unable to
+    /// see the guest (`isOutOfSight`).
     private static boolean cannotBeStoppedYet(ResourceActivity activity) {
         MigrationState state = activity.migration();
         return activity.managed()

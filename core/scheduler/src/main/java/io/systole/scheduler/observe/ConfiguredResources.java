@@ -32,7 +32,8 @@ public final class ConfiguredResources {
         return single;
     }
 
-    /// Returns the VMs among [#single], or all of [#single] if none is a VM.
+    /// Returns the VMs among [#single]. If none is a VM, returns all of [#single], which commands then treat as the
+    /// cluster's VMs.
     public List<String> vms() {
         List<String> vms = single().stream().filter(this::isVm).toList();
         return vms.isEmpty() ? List.copyOf(single()) : vms;

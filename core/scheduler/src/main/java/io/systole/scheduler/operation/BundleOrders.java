@@ -19,6 +19,8 @@ import io.systole.scheduler.plan.OrderFlag;
 ///
 /// The orders and their flags are Pacemaker's. `GATE` blocks the later action if the earlier one can't run. The `SHOWS_`
 /// flags put a milestone into the graph when an action next to it is required. [OrderFlag] defines all flags.
+/// `lifecycle.order(a, x, b, y, …)` puts task `x` of `a` before task `y` of `b`, and `lifecycle.of(a)` adds the orders
+/// within `a`, such as its stop before its start.
 final class BundleOrders {
     private final LifecycleOrders lifecycle;
 
@@ -27,11 +29,11 @@ final class BundleOrders {
     }
 
     void add(Bundle bundle) {
-        for (Bundle.Replica replica : bundle.replicas()) ofReplica(bundle, replica);
-        bundle.inner().ifPresent(inner -> ofInner(bundle, inner));
+        for (Bundle.Replica replica : bundle.replicas()) orderReplica(bundle, replica);
+        bundle.inner().ifPresent(inner -> orderInner(bundle, inner));
     }
 
-    private void ofReplica(Bundle bundle, Bundle.Replica replica) {
+    private void orderReplica(Bundle bundle, Bundle.Replica replica) {
         Primitive container = replica.container();
         lifecycle.of(container);
         lifecycle.order(bundle, START, container, START, OrderFlag.GATE, OrderFlag.SHOWS_FIRST);
@@ -63,7 +65,7 @@ final class BundleOrders {
     }
 
     /// Orders the milestones of `inner`, the clone of the resource inside the containers, between those of the bundle.
-    private void ofInner(Bundle bundle, Clone inner) {
+    private void orderInner(Bundle bundle, Clone inner) {
         lifecycle.order(bundle, START, inner, START, OrderFlag.SHOWS_FIRST);
         lifecycle.order(inner, RUNNING, bundle, RUNNING, OrderFlag.SHOWS_THEN);
         lifecycle.order(bundle, STOP, inner, STOP, OrderFlag.SHOWS_FIRST);

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The orders and their flags are Pacemaker's. `GATE` blocks the later action if the earlier one can't run, and
 /// `PULLS_THEN` makes the later action required if the earlier one is. So a member that restarts takes all later members
-/// with it. The `SHOWS_` flags only put a milestone into the graph. [OrderFlag] defines all flags.
+/// with it. The `SHOWS_` flags only put a milestone into the graph. `PLAIN` only sets the sequence.
+/// [OrderFlag] defines all flags. `lifecycle.order(a, x, b, y, …)` puts task `x` of `a` before task `y` of `b`.
 final class GroupOrders {
     private final Situation situation;
     private final LifecycleOrders lifecycle;
@@ -39,9 +40,10 @@ final class GroupOrders {
         @Nullable Primitive previous = null;
         @Nullable Primitive lastActive = null;
         for (Primitive member : group.members()) {
+            // The member's own orders, such as its stop before its start.
             lifecycle.of(member);
             if (promotable) orderRoleChanges(group, member, previous);
-            orderStopOrDemotion(group, member, STOP, STOPPED, previous == null);
+            orderStopOrDemotion(group, member, STOP, STOPPED, /* isFirst= */ previous == null);
             orderStart(group, member);
             if (group.isOrdered() && previous != null)
                 orderAfterPrevious(member, previous, lastActive, promotable);
@@ -65,7 +67,7 @@ final class GroupOrders {
     }
 
     /// Orders the member's start between the group's milestones. The group counts as running only if every member can
-    /// start.
+    /// start. In an unordered group no member follows another, so each is tied to the group's start.
     private void orderStart(Group group, Primitive member) {
         lifecycle.order(group, START, member, START, OrderFlag.SHOWS_FIRST);
         lifecycle.order(
@@ -88,8 +90,9 @@ final class GroupOrders {
         }
     }
 
+    /// Orders the member's demotion like a stop, and its promotion like a start.
     private void orderRoleChanges(Group group, Primitive member, @Nullable Primitive previous) {
-        orderStopOrDemotion(group, member, DEMOTE, DEMOTED, previous == null);
+        orderStopOrDemotion(group, member, DEMOTE, DEMOTED, /* isFirst= */ previous == null);
         lifecycle.order(
                 member,
                 PROMOTE,
@@ -121,6 +124,7 @@ final class GroupOrders {
             @Nullable Primitive lastActive,
             boolean promotable) {
         lifecycle.order(previous, START, member, START, OrderFlag.PULLS_THEN, OrderFlag.GATE);
+        // RESTART_PAIR makes the member's stop required if the previous member has to stop.
         lifecycle.order(member, STOP, previous, STOP, OrderFlag.PLAIN, OrderFlag.RESTART_PAIR);
         if (promotable) {
             lifecycle.order(

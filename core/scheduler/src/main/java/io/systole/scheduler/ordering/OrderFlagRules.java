@@ -24,6 +24,10 @@ import java.util.function.Consumer;
 ///
 /// `first` is the relation's earlier action, and `then` the later one. This class selects the pairs of actions that a flag
 /// concerns, and [PairRules] has its effect on one pair. The rules and their sequence are Pacemaker's.
+///
+/// A *relation* is an order between two existing actions. `PULLS_` flags carry "required" or "not live" from one action to
+/// the other, `GATE` flags carry "can't run", and `SHOWS_` flags only put an action into the graph. Two clones are
+/// *interleaved* if each instance depends only on the other clone's instance on the same node.
 final class OrderFlagRules {
     /// Which of the two actions has changed.
     record Change(boolean first, boolean then) {
@@ -86,6 +90,9 @@ final class OrderFlagRules {
         this.rules = new PairRules(situation, assignment);
     }
 
+    /// Applies all flags of the relation, and returns which of its actions have changed.
+    ///
+    /// @param nodeOfFirst the node of `first`; for the start of a group, the node of its members. Likewise `nodeOfThen`
     Change apply(
             Relation relation,
             Action first,
@@ -104,6 +111,7 @@ final class OrderFlagRules {
         /// The properties that `first` counts as having. For a group, clone or bundle they are derived from its children.
         private final EffectiveAction seenFirst;
 
+        /// The properties that `then` counts as having.
         private final EffectiveAction seenThen;
 
         /// If present, only the members and instances of `then` on this node are affected.
@@ -132,12 +140,13 @@ final class OrderFlagRules {
         }
 
         Change run() {
+            // This flag is PULLS_THEN, limited to the members and instances on the node of `first`.
             if (relation.has(OrderFlag.PULLS_THEN_ON_NODE)) {
                 relation.replace(OrderFlag.PULLS_THEN_ON_NODE, OrderFlag.PULLS_THEN);
                 node = first.node();
             }
             for (OrderFlag flag : APPLICATION_ORDER) if (relation.has(flag)) applyFlag(flag);
-            checkBlockedStop();
+            blockThenIfStopIsBlocked();
             return new Change(firstChanged, thenChanged);
         }
 
@@ -157,7 +166,7 @@ final class OrderFlagRules {
                 }
                 default -> {
                     if (then.resource().isPresent()) dispatch(flag);
-                    else recordChange(trackChanges(first, then, () -> onClusterAction(flag)));
+                    else recordChange(trackChanges(first, then, () -> applyToClusterAction(flag)));
                 }
             }
         }
@@ -169,7 +178,7 @@ final class OrderFlagRules {
             recordChange(
                     onlyItself
                             ? applyToPair(flag, first, then, seenFirst)
-                            : onResource(flag, first, then, node, seenFirst));
+                            : applyToResource(flag, first, then, node, seenFirst));
         }
 
         private void recordChange(Change change) {
@@ -187,8 +196,9 @@ final class OrderFlagRules {
             }
         }
 
-        /// Applies [OrderFlag#REMOTE_PROBE_GATE]. The probe of a bundle's connection needs a running container, but no
-        /// start if the container runs already.
+        /// Applies [OrderFlag#REMOTE_PROBE_GATE], where `first` is the start of a bundle's container and `then` the probe
+        /// of its connection. The probe needs a running container. So a start that can't run blocks the probe only if the
+        /// container is not running already.
         private void applyRemoteProbeGate() {
             boolean active =
                     first.resource().map(situation::of).map(a -> a.isActive()).orElse(false);
@@ -197,7 +207,7 @@ final class OrderFlagRules {
         }
 
         /// Applies a flag if `then` has no resource, such as a fencing. Most flags have no effect then.
-        private void onClusterAction(OrderFlag flag) {
+        private void applyToClusterAction(OrderFlag flag) {
             switch (flag) {
                 case PULLS_THEN -> {
                     if (seenFirst.required()) then.require();
@@ -210,13 +220,15 @@ final class OrderFlagRules {
             }
         }
 
-        /// A blocked resource can't be stopped, so actions that need its stop can't happen.
-        private void checkBlockedStop() {
+        /// Makes `then` unrunnable if it needs `first`, and `first` is the stop of a blocked, unmanaged resource, which
+        /// can't happen.
+        private void blockThenIfStopIsBlocked() {
             boolean needsStop =
                     relation.has(OrderFlag.PULLS_THEN)
                             || relation.has(OrderFlag.PULLS_FIRST)
                             || relation.has(OrderFlag.LEAVES_FIRST)
                             || relation.has(OrderFlag.RESTART_PAIR);
+            // LEAVES_FIRST forbids only a real stop: the resource of `then` may still migrate live.
             if (relation.has(OrderFlag.LEAVES_FIRST) && then.isMigratable()) return;
             if (!needsStop
                     || !first.is(Task.STOP)
@@ -226,15 +238,17 @@ final class OrderFlagRules {
             if (assignment.isManaged(resource) || !assignment.isBlocked(resource)) return;
             // A resource in doubt is blocked only until it is found, so its own actions stay
             // runnable.
-            boolean onlyWaits = situation.of(resource).isLocationUncertain();
-            if (onlyWaits && then.isOfSameResourceAs(first)) return;
+            boolean isInDoubt = situation.of(resource).isLocationUncertain();
+            if (isInDoubt && then.isOfSameResourceAs(first)) return;
             recordChange(trackChanges(first, then, () -> then.setRunnable(false)));
         }
 
-        /// Applies a flag to `to`, and to the actions of the same task of its members or instances.
+        /// Applies a flag to `to`, and to the actions of the same task of its members or instances. Here and below, `from`
+        /// and `to` are an earlier and a later action: `first` and `then`, or actions of their children.
         ///
+        /// @param where if present, only the primitives' actions on this node are affected
         /// @param seen the properties that `from` counts as having
-        private Change onResource(
+        private Change applyToResource(
                 OrderFlag flag,
                 Action from,
                 Action to,
@@ -245,16 +259,16 @@ final class OrderFlagRules {
                 case Group group -> {
                     var change = applyToPair(flag, from, to, seen);
                     for (Resource member : group.children()) {
-                        var own = find(member, to.task(), where);
+                        var own = findAction(member, to.task(), where);
                         if (own.isPresent())
-                            change = change.or(onResource(flag, from, own.get(), where, seen));
+                            change = change.or(applyToResource(flag, from, own.get(), where, seen));
                     }
                     yield change;
                 }
                 case Clone clone ->
-                        onInstances(flag, from, to, assignment.instances(clone), where, seen);
+                        applyToInstances(flag, from, to, assignment.instances(clone), where, seen);
                 case Bundle bundle ->
-                        onInstances(
+                        applyToInstances(
                                 flag,
                                 from,
                                 to,
@@ -270,6 +284,7 @@ final class OrderFlagRules {
             return trackChanges(from, to, () -> rules.apply(flag, from, to, seen));
         }
 
+        /// Runs `change`, and returns which of the two actions it has changed.
         private Change trackChanges(Action from, Action to, Runnable change) {
             var fromBefore = RequirementPropagation.Stored.of(from);
             var toBefore = RequirementPropagation.Stored.of(to);
@@ -287,27 +302,29 @@ final class OrderFlagRules {
                 Action own,
                 Optional<Node> where,
                 EffectiveAction seen) {
-            var change = onResource(flag, from, own, where, seen);
+            var change = applyToResource(flag, from, own, where, seen);
             if (change.then()) updateAfter(own);
             return change;
         }
 
+        /// Updates the actions that are ordered directly after this one, the newest relation first.
         private void updateAfter(Action action) {
             for (int i = action.after().size() - 1; i >= 0; i--)
                 update.accept(action.after().get(i).other());
         }
 
-        private Change onInstances(
+        /// Applies a flag to the action of a clone or bundle, and to those of its instances that can run.
+        private Change applyToInstances(
                 OrderFlag flag,
                 Action from,
                 Action to,
                 List<Resource> instances,
                 Optional<Node> where,
                 EffectiveAction seen) {
-            if (InterleavedOrders.applies(from, to)) return onInterleaved(flag, from, to);
+            if (InterleavedOrders.applies(from, to)) return applyInterleaved(flag, from, to);
             var change = applyToPair(flag, from, to, seen);
             for (Resource instance : instances) {
-                var own = find(instance, to.task(), where);
+                var own = findAction(instance, to.task(), where);
                 if (own.isPresent() && calculator.of(own.get()).runnable()) {
                     change = change.or(applyToInstance(flag, from, own.get(), where, seen));
                 }
@@ -315,29 +332,31 @@ final class OrderFlagRules {
             return change;
         }
 
-        private Change onInterleaved(OrderFlag flag, Action from, Action to) {
+        /// Relates the instances of two interleaved clones node by node, and applies the flag to each such pair. Both
+        /// actions count as changed if a relation was added, or an instance without a partner was kept from running.
+        private Change applyInterleaved(OrderFlag flag, Action from, Action to) {
             boolean related =
                     interleaving.relate(
                             from,
                             to,
                             flag,
-                            (one, other) -> {
+                            (earlier, later) -> {
                                 var change =
                                         applyToInstance(
                                                 flag,
-                                                one,
-                                                other,
-                                                other.node(),
-                                                calculator.seenFrom(other.node(), one));
+                                                earlier,
+                                                later,
+                                                later.node(),
+                                                calculator.seenFrom(later.node(), earlier));
                                 if (change.first()) {
-                                    updateAfter(one);
-                                    update.accept(one);
+                                    updateAfter(earlier);
+                                    update.accept(earlier);
                                 }
                             });
             return new Change(related, related);
         }
 
-        private Optional<Action> find(Resource resource, TaskName task, Optional<Node> where) {
+        private Optional<Action> findAction(Resource resource, TaskName task, Optional<Node> where) {
             return where.isPresent() && resource instanceof Primitive
                     ? draft.newest(resource, task, where.get())
                     : draft.newest(resource, task);

@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Optional;
 
 /// Resolves each [ActionOrder], which may name only resources and tasks, to relations between the actions that exist in the
-/// draft.
+/// draft. An order has two [End]s, `first` and `then`. An `End.This` is one action, and an `End.Of` stands for all actions
+/// of a resource with a given task.
 record OrderRelations(PlanDraft draft, Assignment assignment) {
     void apply(ActionOrder order) {
+        // An earlier action without a resource, such as a fencing, needs no look-up.
         if (order.first().resource().isPresent()) {
             for (Action first : firsts(order, order.first().resource().get()))
                 relateThens(first, order);
@@ -44,13 +46,15 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
                         resource,
                         task,
                         intervalOf(order.first()),
-                        Optional.empty(),
+                        /* node= */ Optional.empty(),
                         Necessity.OPTIONAL));
     }
 
+    /// Relates one earlier action to each later action of the order.
     private void relateThens(Action first, ActionOrder order) {
         OrderFlags flags = order.flags();
-        // The stop of a migration's leftover must not restart the resource, which runs elsewhere.
+        // The stop of a migration's leftover (`abortsMigration`) must not make the start of its own
+        // resource required, because the resource runs elsewhere.
         boolean cleanUp =
                 first.abortsMigration()
                         && order.then().resource().filter(first::belongsTo).isPresent();
@@ -59,8 +63,9 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
             draft.relate(first, then, flagsWithCleanUp(first, then, flags));
     }
 
-    /// Adjusts the flags for the clean-up stop after a migration. That stop has no order with the resource's dependants. The
-    /// resource's dependencies on that node wait for the stop.
+    /// Adjusts the flags of an order between two different resources, if one action is the stop of a migration's leftover.
+    /// Such a stop interrupts nothing. So as `then` it does not wait for the stops of the resource's dependants. As `first`
+    /// it only delays the later action, such as the stop of the VM's storage.
     private static OrderFlags flagsWithCleanUp(Action first, Action then, OrderFlags flags) {
         boolean ofOthers =
                 first.resource().isPresent()

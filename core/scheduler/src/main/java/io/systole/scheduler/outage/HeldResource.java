@@ -11,7 +11,7 @@ public record HeldResource(
         String resource, NodeName node, String because, String kind, boolean awaitsJob) {
     /// Uses the sentence as the kind, for callers that don't know the causes.
     public HeldResource(String resource, NodeName node, String because) {
-        this(resource, node, because, because, false);
+        this(resource, node, because, /* kind= */ because, /* awaitsJob= */ false);
     }
 
     /// Returns a copy with another `kind`.

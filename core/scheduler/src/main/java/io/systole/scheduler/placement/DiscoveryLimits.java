@@ -10,7 +10,8 @@ import java.util.Set;
 
 /// The changes that the planning of probes makes to an [Assignment].
 ///
-/// @param numbered clones whose instances are sorted by number from now on
+/// @param numbered the clones that were considered for probes. As in Pacemaker, their instances are sorted by number from
+///     then on, no longer in the order that placement has left
 /// @param excludedNodes for each clone, the nodes on which it must not even be probed, and therefore can't run
 public record DiscoveryLimits(Set<Clone> numbered, Map<Clone, List<Node>> excludedNodes) {
     public DiscoveryLimits {

@@ -19,13 +19,18 @@ public sealed interface HoldReason {
     /// @param bond the id of the constraint, group or bundle that says so
     record Accompanies(Primitive other, String bond) implements HoldReason {}
 
-    /// `user` stays on `node` or migrates to it, and needs the held resource. If `isUncertain`, `user` is still being probed.
+    /// Another resource needs the held one.
+    ///
+    /// @param user the dependant, which stays on `node` or migrates to it
+    /// @param isUncertain whether `user` is in doubt, and only may run on `node`
+    /// @param migrates whether `user` migrates to `node`
     record NeededBy(Primitive user, Node node, boolean isUncertain, boolean migrates)
             implements HoldReason {}
 
     /// No other node has enough capacity for it.
     ///
     /// @param node the node that lacks the least capacity
+    /// @param missing how much that node lacks, by utilization attribute
     record LacksRoom(Node node, SortedMap<String, Integer> missing) implements HoldReason {}
 
     /// The state of its latest migration, or of the migration of a resource that it must run with, determines its node.
@@ -63,7 +68,7 @@ public sealed interface HoldReason {
         ROOM_TAKEN
     }
 
-    /// See [FixedPlacement#relatedResource].
+    /// Returns the other resource for whose sake the resource is held, if the reason names one.
     default Optional<Primitive> relatedResource() {
         return switch (this) {
             case Spares it -> Optional.of(it.interrupted());

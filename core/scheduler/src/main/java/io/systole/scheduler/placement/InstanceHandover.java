@@ -17,7 +17,8 @@ import java.util.Set;
 ///
 /// Instances of an anonymous clone are interchangeable, so a move means that one instance starts and another stops. Under
 /// `continuity` the start needn't wait for the stop, as long as the clone may have one more instance. So resources that depend on
-/// the clone can migrate live. Clones with roles or notifications keep the usual sequence.
+/// the clone can migrate live. Clones with roles or notifications keep the usual sequence, and so do those in
+/// bundles.
 public final class InstanceHandover {
     private final Situation situation;
     private final Assignment assignment;

@@ -32,7 +32,9 @@ public final class NodeOrder {
         this.load = load;
     }
 
-    /// The nodes with a score, the best first.
+    /// Returns the nodes that have a score, the best first.
+    ///
+    /// @param preferred the node that wins a tie, usually the one where the resource runs
     public List<Node> sorted(NodeScores scores, Optional<Node> preferred) {
         return sorted(scores.nodes(), scores::of, preferred);
     }

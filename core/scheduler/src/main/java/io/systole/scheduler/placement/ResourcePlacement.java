@@ -13,10 +13,12 @@ import java.util.Optional;
 /// @param node        where it will run; always empty for a collective
 /// @param current     its current role; an instance that may be promoted counts as unpromoted
 /// @param next        the role it will have; UNKNOWN: started if it has a node, otherwise stopped
+/// @param managed     whether the cluster may act on it
+/// @param blocked     whether it has failed and can't be recovered, so that nothing may be done to it
 /// @param priority    its priority, which the choice of promoted instances may have raised
 /// @param scores      its final scores
 /// @param exclusive   it may be probed only where a location names the node
-/// @param children    in the order after placement
+/// @param children    a collective's members or instances, in the order in which placement has sorted them
 public record ResourcePlacement(
         Optional<Node> node,
         Role current,

@@ -12,7 +12,7 @@ import java.util.Map;
 /// @param tables    one table per resource, by resource index; placement works on copies
 /// @param exclusive by resource index: the resource may be probed, and may run, only on nodes that a location names
 /// @param locks     active shutdown locks
-/// @param findings  histories with obsolete locks
+/// @param findings  the needs to clear histories whose shutdown lock no longer applies
 /// @param holds     the fixed placements and bans
 public record ScoreTables(
         List<NodeScores> tables,

@@ -108,6 +108,7 @@ public final class PlannedAction {
         return node.isPresent() && node.get() == candidate;
     }
 
+    /// Whether the action has to happen. An optional action happens only if something else requires it.
     public boolean isRequired() {
         return required;
     }
@@ -135,6 +136,7 @@ public final class PlannedAction {
         return reason;
     }
 
+    /// Returns the priority of the action's step. A step of the highest priority begins even in an aborted transition.
     public int priority() {
         return priority;
     }

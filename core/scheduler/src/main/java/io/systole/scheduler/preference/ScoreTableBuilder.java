@@ -17,6 +17,8 @@ final class ScoreTableBuilder {
     private final Situation situation;
     private final Constraints constraints;
     private final List<NodeScores> tables;
+    /// By resource index: the resource may be probed, and may run, only on nodes that a location names. That always holds
+    /// for the instances inside a bundle.
     private final BitSet exclusive = new BitSet();
 
     ScoreTableBuilder(
@@ -56,6 +58,7 @@ final class ScoreTableBuilder {
         return tables.get(resource.index());
     }
 
+    /// Whether the cluster may act on the resource. A lost ticket can freeze it.
     boolean isManaged(Resource resource) {
         return situation.of(resource).managed() && !constraints.isFrozen(resource);
     }
@@ -68,6 +71,8 @@ final class ScoreTableBuilder {
         return exclusive.get(resource.index());
     }
 
+    /// Adds to the resource's score on a node. A new entry starts with the node's own score, which is −INFINITY if the node
+    /// can't run anything. `cause` and `detail` are kept to explain the score.
     void add(Resource resource, Node node, Score score, Cause cause, String detail) {
         of(resource).add(node, situation.of(node).recordScore(), score, cause, detail);
     }

@@ -16,12 +16,15 @@ public record ProbeScope(Situation situation, Assignment assignment) {
         return allowsProbes(node) && !isExcluded(resource, node);
     }
 
+    /// Whether anything may be probed on the node. A remote or guest node also needs a connection that allows probes.
     boolean allowsProbes(Node node) {
         return situation.inventory().options().startupProbes()
                 && (!node.isPacemakerRemote() || assignment.of(node).contact().probesAllowed());
     }
 
-    /// Whether the discovery of the resource, or of its top-level parent, is confined to other nodes.
+    /// Whether the discovery of the resource, or of its top-level parent, is confined to other nodes. `isAllowed` means
+    /// that the resource has a score for the node, even a negative one. As in Pacemaker, a node without a score is still
+    /// probed, unless the discovery is exclusive or the node is inside a bundle.
     boolean isExcluded(Primitive resource, Node node) {
         if (isExclusive(resource))
             return !assignment.isAllowed(resource, node)
@@ -34,6 +37,8 @@ public record ProbeScope(Situation situation, Assignment assignment) {
     /// could then run there unnoticed.
     boolean isBlindSpot(Primitive resource, Node node) {
         if (isProbed(resource, node)) return false;
+        // Either the node allows no probes at all, or it has resource-discovery=never although no
+        // location bans the resource from it.
         return !isExcluded(resource, node)
                 || (!isExclusive(resource)
                         && assignment.isAllowed(resource, node)

@@ -39,12 +39,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Plans a probe for each resource on each node where its state is unknown, and makes starts wait for the results.
+///
+/// `draft.order(side(a), side(b), …)` puts `a` before `b`. The flag `PLAIN` does only that, and `GATE` also blocks `b` if
+/// `a` can't run. [OrderFlag] defines the other flags.
 public final class Probes {
     private final PlanDraft draft;
     private final FencingRequests fencingRequests;
     private final Situation situation;
     private final Assignment assignment;
     private final ProbeScope scope;
+    /// With `excludedNodes`, what this stage reports in its [DiscoveryLimits]: the clones that were considered for probes,
+    /// and the nodes that a clone's exclusive discovery rules out.
     private final Set<Clone> probedClones = new LinkedHashSet<>();
     private final Map<Clone, List<Node>> excludedNodes = new LinkedHashMap<>();
 
@@ -82,12 +87,17 @@ public final class Probes {
                     if (!assignment.of(node).isClean()) continue;
                     if (state.isStrayOn(node) && !mayRunOn(primitive, node)) continue;
                     Action probe = probe(primitive, node);
+                    // A migration that no history shows may still be running on the node.
                     if (state instanceof MigrationState.PossiblyCopying)
                         queueBehindMigration(probe, primitive, node);
                 }
+                // A VM may also have migrated without any history showing it, because a host has
+                // lost its history. That is not examined for a stray guest, whose host is known.
                 if (state instanceof MigrationState.Stray) return;
+                // A host without a history is probed even if probes are disabled there.
                 for (Node node : arrivals.withoutHistory(primitive))
                     if (scope.isBlindSpot(primitive, node)) probe(primitive, node);
+                // Before the VM is started, the nodes whose results may be stale are probed again.
                 for (Node node : arrivals.nodesToProbe(primitive))
                     probeAfter(arrivals.hostsWithoutHistory(primitive), primitive, node);
             });
@@ -98,6 +108,8 @@ public final class Probes {
     /// is left to the operator.
     private boolean mayRunOn(Primitive vm, Node host) {
         var scores = assignment.scores(vm);
+        // A VM that can migrate needs any node that is not banned. Another VM must be allowed to
+        // stay on its host.
         List<Node> places = vm.isMigratable() ? scores.nodes() : List.of(host);
         return !situation.inventory().options().stopAll()
                 && (vm.isMigratable() || assignment.of(host).isUsable())
@@ -130,6 +142,7 @@ public final class Probes {
     /// on `node` is only the incomplete target of a migration, although the agent reports it as running.
     private void probeAfter(List<Node> hostsWithoutHistory, Primitive resource, Node node) {
         Action probe = probe(resource, node);
+        // The mark keeps later plans from repeating the probe forever.
         probe.setMeta(MigrationMeta.REPEATED_PROBE, "1");
         // Probe before a recovery stops the VM: the stop's entry would replace the evidence that a
         // history was lost.
@@ -177,6 +190,7 @@ public final class Probes {
         if (launcher == null) return false;
         var vm = situation.of(launcher);
         Optional<Node> host = assignment.node(launcher);
+        // If the VM only seems stopped because its host has not been probed, wait for that probe.
         if (vm.role() == Role.STOPPED) {
             if (host.isPresent() && !vm.knownOn().contains(host.get())) {
                 draft.order(
@@ -187,7 +201,7 @@ public final class Probes {
             return true;
         }
         NodeCondition condition = assignment.of(node);
-        boolean leaves =
+        boolean stopsOrMoves =
                 condition.contact().needsReset()
                         || condition.unclean()
                         || vm.failed()
@@ -195,10 +209,10 @@ public final class Probes {
                         || (vm.isActive()
                                 && host.filter(vm.active()::contains).isEmpty()
                                 && !isProbedWhileMoving());
-        if (leaves)
+        if (stopsOrMoves)
             draft.order(
                     side(launcher, Task.STOP), side(resource.top(), Task.START), OrderFlag.PLAIN);
-        return leaves;
+        return stopsOrMoves;
     }
 
     /// Whether a guest node is probed even if its VM is about to move. The resources inside keep running during a migration, so
@@ -232,7 +246,9 @@ public final class Probes {
             draft.order(side(probe), side(waiting, Task.START), OrderFlag.PLAIN);
         }
         draft.order(side(probe), side(waiting, Task.RELOAD), OrderFlag.PLAIN);
-        // The instance may turn out to be promoted, for example after its controller has died.
+        // The instance may turn out to be promoted, for example after its controller has died. So
+        // no other instance is promoted before the probe. YIELDS drops this order if it makes a
+        // cycle.
         if (waiting instanceof Clone clone
                 && clone.isPromotable()
                 && node.isClusterNode()
@@ -241,6 +257,8 @@ public final class Probes {
         return probe;
     }
 
+    /// Probes all instances of a unique clone. Anonymous instances can't be told apart on a node, so one probe serves for
+    /// all.
     private boolean probeClone(Clone clone, Node node) {
         if (assignment.hasExclusiveDiscovery(clone)) {
             boolean included =
@@ -273,6 +291,8 @@ public final class Probes {
         return known[0];
     }
 
+    /// Probes the parts of each replica. The inner instance is probed only on the node that its container provides, and the
+    /// connection only once the container runs.
     private boolean probeBundle(Bundle bundle, Node node) {
         boolean any = false;
         for (Bundle.Replica replica : bundle.replicas()) {

@@ -34,6 +34,8 @@ public final class AwaitedServices {
     private final Set<PlannedAction> waiting = new LinkedHashSet<>();
     private final Map<String, ServiceWait> waits = new LinkedHashMap<>();
 
+    /// Finds the waiting actions. The plan's *chosen* actions are those that go into the graph, and `ServiceWait.META` is
+    /// the mark that [#markStarts] has set.
     public AwaitedServices(ActionPlan plan, Situation situation) {
         this.plan = plan;
         this.situation = situation;
@@ -93,6 +95,8 @@ public final class AwaitedServices {
             if (action.is(Task.MIGRATE_TO) && !hasDeadline(action.node().orElseThrow()))
                 found.add(action);
         }
+        // Follow the orders from the VM's start, through the milestones of groups and clones, to
+        // the first real start or promotion on each path.
         var seen = new HashSet<>(open);
         while (!open.isEmpty())
             for (PlannedAction next : followers.getOrDefault(open.poll(), List.of()))

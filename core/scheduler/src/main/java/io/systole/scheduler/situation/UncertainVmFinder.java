@@ -45,6 +45,7 @@ public final class UncertainVmFinder {
                     Optional.of(finder.stillCopying(it.source(), it.target()));
             case MigrationState.PossiblyCopying it -> Optional.of(finder.possiblyCopying(it));
             case MigrationState.Uncertain _ -> finder.outlivingAgent();
+            // No migration is in doubt, but a change of the parameters may be.
             default ->
                     activity.change()
                             .doubt()
@@ -104,6 +105,7 @@ public final class UncertainVmFinder {
                         .map(FailedOperation::entry)
                         .toList();
         if (!failed.stream().allMatch(it -> it.task().isMigration())) return Optional.empty();
+        // The VM most likely runs on the node whose operation has failed, so that node comes first.
         return failed.stream()
                 .flatMap(entry ->
                         entry
@@ -133,8 +135,8 @@ public final class UncertainVmFinder {
                 state.describe(),
                 cause,
                 repair + ", then run `systole cleanup %s`".formatted(resource.baseId()),
-                repair,
-                false);
+                /* firstStep= */ repair,
+                /* endsByItself= */ false);
     }
 
     private static String failureMessage(HistoryEntry entry) {
@@ -164,6 +166,7 @@ public final class UncertainVmFinder {
                 .findFirst();
     }
 
+    /// Describes a VM whose memory transfer continues although `migrate_to` has ended.
     private UncertainVm stillCopying(Node source, Node target) {
         String fact = MigrationState.StillCopying.describe(target);
         var parameters = situation.parameters(resource, Optional.of(source));
@@ -180,14 +183,15 @@ public final class UncertainVmFinder {
                                         .orElse("")
                         : "wait until `xl list` on %1$s has shown the guest as suspended (---ss-) for a minute, then finish the migration by hand: `xl destroy DOMAIN` on %1$s, `xl unpause DOMAIN` on %2$s, and a restart of libvirt on both"
                                 .formatted(source, target);
-        return uncertainVm(source, fact, Optional.empty(), remedy, remedy, endsByItself);
+        return uncertainVm(source, fact, /* cause= */ Optional.empty(), remedy, /* firstStep= */ remedy, endsByItself);
     }
 
+    /// Describes a VM of which a migration may be running that no history shows.
     private UncertainVm possiblyCopying(MigrationState.PossiblyCopying state) {
         String remedy =
                 "wait for its probe on %s, which follows a running migration"
                         .formatted(state.host());
-        return uncertainVm(state.host(), state.describe(), Optional.empty(), remedy, remedy, true);
+        return uncertainVm(state.host(), state.describe(), /* cause= */ Optional.empty(), remedy, /* firstStep= */ remedy, /* endsByItself= */ true);
     }
 
     /// Describes a VM that keeps running although its agent can't confirm its changed parameters.
@@ -200,10 +204,16 @@ public final class UncertainVmFinder {
                         : "it was not found with its changed parameters, and has not been restarted yet",
                 doubt.rejection(),
                 repair + ", without a clean-up",
-                repair + "; then no clean-up is needed",
-                false);
+                /* firstStep= */ repair + "; then no clean-up is needed",
+                /* endsByItself= */ false);
     }
 
+    /// Builds the description, with secrets masked.
+    ///
+    /// @param node where the VM probably runs
+    /// @param cause the agent's message
+    /// @param firstStep what must be done before a clean-up
+    /// @param endsByItself whether waiting is enough
     private UncertainVm uncertainVm(
             Node node,
             String fact,

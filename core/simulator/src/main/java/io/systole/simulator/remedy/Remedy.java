@@ -28,10 +28,12 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
         LAST_RESORT
     }
 
+    /// Returns a copy that is advisable only under this condition.
     Remedy provided(String when) {
         return new Remedy(action, harm, when, commands, change);
     }
 
+    /// Returns a copy with another harm.
     Remedy as(Harm other) {
         return new Remedy(action, other, condition, commands, change);
     }
@@ -43,18 +45,20 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
                 && it.value().equals("stay");
     }
 
-    /// Whether it ends a fault or waits for something, and changes no configuration.
+    /// Whether the remedy ends a fault or waits for something. Such a remedy has no commands, because it changes no
+    /// configuration.
     boolean isRepair() {
         return commands.equals(Commands.NONE);
     }
 
-    /// Whether its simulation takes for granted that something is repaired.
+    /// Whether the remedy's simulation takes for granted that something is repaired. That holds for a clean-up, and for
+    /// each repair except mere waiting (`Change.Later`).
     boolean assumesRepair() {
         return (isRepair() && !(change instanceof Change.Later))
                 || change instanceof Change.CleanUp;
     }
 
-    /// Whether it only puts a host back in service.
+    /// Whether the remedy only puts a host back in service: it ends a standby, or simulates the host's return.
     boolean returnsHost() {
         return change instanceof Change.Attribute it
                 ? it.name().equals("standby")

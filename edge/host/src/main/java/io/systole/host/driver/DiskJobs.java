@@ -18,8 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Finds the backups and block jobs of running QEMU guests in libvirt's status files. That costs no process, and the domain's XML
 /// would show neither a backup nor every kind of block job. Thread-safe.
 final class DiskJobs {
+    /// The result of the last parse, with the stamp that the file had then.
     private record Seen(FileStamp stamp, Optional<DiskJob> job) {}
 
+    /// By domain name.
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
 
     /// Returns the domain's backup or block job, if it has one. The file is parsed again only when it has changed.
@@ -44,6 +46,7 @@ final class DiskJobs {
     }
 
     private static Optional<DiskJob> findJob(Element status, String domain) {
+        // A job names its disk by the target, such as vda. A backup names none.
         String asyncJob = status.child("job").map(it -> it.attribute("async", "")).orElse("");
         if (asyncJob.equals("backup")) return Optional.of(new DiskJob(domain, Optional.empty()));
         // A migration that copies disks has block jobs of its own, which must not count.

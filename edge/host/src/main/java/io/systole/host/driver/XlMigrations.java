@@ -64,6 +64,7 @@ final class XlMigrations {
     Job job(String domain) throws IOException {
         List<RootProcess> senders = senders(domain);
         List<RootProcess> writers = children(senders, WRITER);
+        // wchar in /proc/PID/io counts the bytes that a process has written.
         long sent =
                 writers.stream()
                         .mapToLong(it -> it.number("io", "wchar").orElse(0))
@@ -76,12 +77,14 @@ final class XlMigrations {
         Instant now = clock.instant();
         Start start = starts.get(domain);
         if (start == null || !start.sender.equals(senders.getFirst().id())) {
+            // xl lists the memory in MiB.
             long memory = row(domain).map(it -> it.counter().memory() << 20).orElse(0L);
             if (memory == 0) return new Hypervisor.Idle();
             start = new Start(senders.getFirst().id(), memory, now, sent);
             starts.put(domain, start);
         }
         long millis = Duration.between(start.at, now).toMillis();
+        // The rate needs at least a second of observation.
         long speed = millis < 1000 ? 0 : (sent - start.sent) * 1000 / millis;
         OptionalLong rate = speed > 0 ? OptionalLong.of(speed) : OptionalLong.empty();
         long remaining = Math.max(0, start.memory - sent);
@@ -95,7 +98,7 @@ final class XlMigrations {
                                 .findFirst()),
                 remaining,
                 sent,
-                Duration.ZERO);
+                /* pause= */ Duration.ZERO);
     }
 
     /// Aborts a migration by killing its transport, after which `xl` resumes the guest.

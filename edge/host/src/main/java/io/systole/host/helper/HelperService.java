@@ -76,6 +76,8 @@ public final class HelperService implements RootHelper {
     /// The kinds of [AboutFiles] that are in progress.
     private final Set<Class<?>> busy = ConcurrentHashMap.newKeySet();
 
+    /// The cached configuration. `token` is the hash that `systoled` gave for it, and `confirmed` is when a request last
+    /// brought a token.
     private @Nullable ConfiguredVms configured;
     private String token = "";
     private Instant confirmed = Instant.EPOCH;
@@ -111,6 +113,7 @@ public final class HelperService implements RootHelper {
                 here -> SshHosts.from(Optional.of(here)));
     }
 
+    /// Answers one request line. The last line of the answer is `ok`, or else the error.
     @Override
     public String ask(String line) {
         try {
@@ -128,7 +131,7 @@ public final class HelperService implements RootHelper {
     private List<String> answerOnceAtATime(HelperRequest request)
             throws IOException, ToolException {
         ConfiguredVms cluster =
-                cluster(
+                refreshConfiguration(
                         request instanceof WithToken it
                                 ? Optional.of(it.token())
                                 : Optional.empty());
@@ -199,7 +202,7 @@ public final class HelperService implements RootHelper {
     /// Returns the cluster's configuration, and reads it again if the cached one may be outdated.
     ///
     /// @param requestToken the caller's hash of the configuration (`ConfigurationToken`), if the request has one
-    private synchronized ConfiguredVms cluster(Optional<String> requestToken) throws ToolException {
+    private synchronized ConfiguredVms refreshConfiguration(Optional<String> requestToken) throws ToolException {
         Instant now = Instant.now();
         boolean isValid =
                 requestToken
@@ -219,6 +222,7 @@ public final class HelperService implements RootHelper {
         return configured;
     }
 
+    /// Runs the prechecks. First it installs or removes libvirt's hook, depending on whether a VM needs it.
     private List<String> check(Check request, ConfiguredVms cluster) throws IOException {
         hookDemand.update(cluster);
         return new HostPrechecker(

@@ -70,6 +70,7 @@ final class HostPrechecker {
     /// @param running the VMs that run on this host
     List<PrecheckResult> check(List<Guest> vms, Set<String> running) throws IOException {
         var results = new ArrayList<PrecheckResult>();
+        // The services that act on guests when the host shuts down, behind the cluster's back.
         var services = new LinkedHashSet<String>();
         for (GuestDriver driver :
                 GuestDrivers.byDriver(vms.stream().map(drivers::find).toList()).keySet()) {
@@ -95,7 +96,7 @@ final class HostPrechecker {
         return results;
     }
 
-    /// Finds out whether the hook would restore the VM's TPM state and UEFI variables here.
+    /// Returns a defect if libvirt's hook could not restore the VM's TPM state and UEFI variables on this host.
     private Optional<PrecheckResult> stateDefect(Guest vm) throws IOException {
         Optional<Definition> definition = definitions.of(vm).flatMap(it -> it.check().definition());
         Optional<StateCopy> copy = definition.flatMap(Definition::stateCopy);
@@ -112,6 +113,7 @@ final class HostPrechecker {
                         vm.resource(), MigrationProblem.Kind.STATE_UNAVAILABLE, it));
     }
 
+    /// Checks one VM: its definition and files, and what the hypervisor keeps for its domain.
     private List<PrecheckResult> check(Guest vm, boolean isRunning) throws IOException {
         Optional<LocalDefinitions.Entry> copy = definitions.of(vm);
         if (copy.isEmpty()) return List.of(DefinitionPrecheck.missing(vm));
@@ -130,7 +132,7 @@ final class HostPrechecker {
         if (!isRunning
                 && libvirtDefinition.isPresent()
                 && FileErrors.exists(libvirtDefinition.get()))
-            results.add(new Found(id, Kind.OWN_DEFINITION, ""));
+            results.add(new Found(id, Kind.OWN_DEFINITION, /* subject= */ ""));
         Path autostart = autostarts.getOrDefault(local.driver(), Map.of()).get(domain);
         if (autostart != null) results.add(new PrecheckResult.Autostarts(id, autostart.toString()));
         if (files.exists(hypervisorFiles.savedImage().toString()))

@@ -60,6 +60,7 @@ record HelperPrechecks(RootHelper helper) {
         String failure = "the root helper does not answer";
         try {
             helper.run(new HelperRequest.Connect(alike.getFirst().resource(), hosts)).stream()
+                    // The padding supplies the fields that a line lacks.
                     .map(line -> (line + "  ").split(" ", 3))
                     .filter(words -> words[0].matches("reachable|unreachable|untested"))
                     .forEach(words -> answers.put(words[1], words));

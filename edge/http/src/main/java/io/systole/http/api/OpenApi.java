@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 
 /// Generates the OpenAPI 3.1 description of the routes, for `/v1/openapi.json`.
 final class OpenApi {
+    /// Matches a parameter in a route's path, such as `{host}`.
     private static final Pattern PART = Pattern.compile("\\{(\\w+)}");
 
     private static final Map<String, Object> TEXT = Map.of("type", "string");

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 
 /// The API routes that simulate and explain: what-if plans, prechecks, host reports, `doctor`, `why` and `why-not`.
 ///
-/// @param questions runs and caches the expensive work
+/// @param questions runs the expensive work, and caches its result by CIB and a key. The key names all other inputs
 /// @param restore creates the rollback request from the number of a past configuration and the present CIB
 /// @param repetitions limits how often a user who may not change the cluster has the prechecks repeated
 record QueryRoutes(
@@ -156,8 +156,7 @@ record QueryRoutes(
 
     private Data<WhyReport> why(String thing) throws InterruptedException {
         FeedSnapshot now = feed.latest();
-        // These domains are left by migrations. They are not in the CIB, so the cache key names
-        // them.
+        // The leftover domains of migrations are not in the CIB, so the cache key names them.
         var leftovers = now.status().troubles();
         for (NodeName host : now.snapshot().hosts())
             if (host.isSame(thing)) return Data.of(WhyReport.of(now.view(), host).with(leftovers));
@@ -166,6 +165,7 @@ record QueryRoutes(
                 "why " + thing + leftovers,
                 () -> {
                     var known = now.snapshot().resources();
+                    // Throws a refusal with status 404 for an unknown name.
                     NameValidator.name(404, "host or resource", thing, known);
                     return joined(thing, WhyReport.of(now.snapshot(), thing)).with(leftovers);
                 });

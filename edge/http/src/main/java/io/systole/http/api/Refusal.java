@@ -22,6 +22,7 @@ public final class Refusal extends RuntimeException {
     private final transient Problem problem;
 
     private Refusal(Problem problem) {
+        // A refusal is an expected answer, so it needs no cause and no stack trace.
         super(problem.detail(), null, false, false);
         this.problem = problem;
     }

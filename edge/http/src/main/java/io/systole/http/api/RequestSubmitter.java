@@ -59,14 +59,14 @@ final class RequestSubmitter {
     ///
     /// @param limit the only resources whose outage is accepted, if the request names them
     private record Caller(
-            QueryExecutor questions,
+            QueryExecutor executor,
             Outages outages,
             Optional<List<String>> limit,
             boolean isForced)
             implements RequestSubmission.Requester {
         @Override
         public Checked plan(Supplier<Checked> planning) throws InterruptedException {
-            return questions.work(planning);
+            return executor.work(planning);
         }
 
         /// Throws a [Refusal] if the plan interrupts a resource or overrides a pin without the caller's consent. Otherwise
@@ -82,6 +82,7 @@ final class RequestSubmitter {
                                                     .isPresent())
                             .toList();
             if (isAccepted && withoutConsent.isEmpty()) return false;
+            // Name the outages without consent or, if there are none, the overridden pins.
             Stream<String> harm =
                     withoutConsent.isEmpty()
                             ? plan.overriddenPins().stream().map(ChangePlan.OverriddenPin::describe)

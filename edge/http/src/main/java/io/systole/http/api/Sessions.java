@@ -16,6 +16,7 @@ final class Sessions {
 
     private static final int TOKEN_BYTES = 32;
 
+    /// @param end when the lifetime is over. Both times are values of [System#nanoTime]
     private record Session(User user, long end, long lastUsed) {
         boolean isOver() {
             long now = System.nanoTime();
@@ -44,6 +45,7 @@ final class Sessions {
         return token;
     }
 
+    /// Opens a session whose token the caller has chosen, such as an `Authorization` header that was just verified.
     synchronized void open(String token, User user, Duration longest) {
         long now = System.nanoTime();
         sessions.putLast(token, new Session(user, now + longest.toNanos(), now));

@@ -30,17 +30,19 @@ import java.util.function.Function;
 public final class ClusterFeed implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ClusterFeed.class.getName());
 
+    /// How long the thread waits for a new CIB before it looks for other changes.
     private static final Duration TICK = Duration.ofSeconds(1);
 
     /// The minimum age of a view before it is computed again merely because the scheduler's recheck time has passed.
     private static final Duration MIN_RECHECK_AGE = Duration.ofSeconds(10);
 
+    /// The longest pause between two updates.
     private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
 
     private static final TaskFailure OUT_OF_DATE =
             new TaskFailure(
-                    Optional.empty(),
-                    "state",
+                    /* host= */ Optional.empty(),
+                    /* task= */ "state",
                     "This state is out of date: the present one can't be computed.",
                     "Use `crm_mon` meanwhile. This is a bug in Systole, please report it with the archive of `systole report`.");
 
@@ -52,7 +54,9 @@ public final class ClusterFeed implements AutoCloseable {
     private final EventLog events;
     private final DecisionWatch decisions;
     private final ClusterEventFinder eventFinder;
+    /// The fence history that was last read.
     private Reported<List<PastFencing>> fencings;
+    /// The leftover domains that `latest` includes.
     private Reported<List<LeftoverDomain>> leftovers = new Reported.Known<>(List.of());
     private final Thread thread;
     private volatile FeedSnapshot latest;
@@ -158,6 +162,8 @@ public final class ClusterFeed implements AutoCloseable {
         return !cluster.leftoverDomains().equals(leftovers);
     }
 
+    /// Whether the view must be computed again although the CIB is unchanged: the hosts' reports differ, or the scheduler's
+    /// recheck time has passed.
     private boolean isOutdated(ClusterView view) {
         if (!view.snapshot().reports().equals(cluster.reports())) return true;
         Instant now = time.instant();
@@ -191,6 +197,8 @@ public final class ClusterFeed implements AutoCloseable {
         return Duration.ofNanos(System.nanoTime() - began);
     }
 
+    /// Computes the state from the newest CIB, and sends the readers one batch of events with all that has changed. An
+    /// [Arrival] is a CIB with the time at which it was received.
     private void publish(FeedSnapshot before, List<Arrival> arrivals) {
         if (!arrivals.isEmpty()) newestCib = arrivals.getLast().document();
         Element document = newestCib;
@@ -198,12 +206,13 @@ public final class ClusterFeed implements AutoCloseable {
         var changes = StatusChanges.between(before.status(), now.status());
         changes.addAll(decisions.after(arrivals, now.view().isSettled()));
         if (isAnyLost(before) || isAnyLost(now)) changes.addAll(pollFencings());
-        changes.addAll(news(arrivals));
+        changes.addAll(collectNews(arrivals));
         List<String> configuration = ConfigurationDifference.between(before.document(), document);
         if (!configuration.isEmpty())
             changes.add(new Event.Configuration(now.index(), configuration));
         changes.add(Event.State.of(now.status()));
         // Set the state first: a client that gets an event and then queries must find the change.
+        // The state carries the number of the batch that is added next.
         latest = now.with(events.latest() + 1);
         events.add(now.index(), changes);
     }
@@ -241,7 +250,8 @@ public final class ClusterFeed implements AutoCloseable {
                 name);
     }
 
-    private List<Event> news(List<Arrival> arrivals) {
+    /// Passes the CIBs to `eventFinder`, and returns a message for each event that they show.
+    private List<Event> collectNews(List<Arrival> arrivals) {
         var news = new ArrayList<Event>();
 
         for (Arrival arrival : arrivals) {

@@ -17,7 +17,7 @@ public record FeedSnapshot(
     /// @param name the cluster's name, if the CIB has none
     static FeedSnapshot of(Snapshot snapshot, ClusterView view, ClusterStatus status, String name) {
         ClusterStatus named = status.cluster().isEmpty() ? status.named(name) : status;
-        return new FeedSnapshot(snapshot, view, named, Json.line(named), 0);
+        return new FeedSnapshot(snapshot, view, named, Json.line(named), /* batch= */ 0);
     }
 
     FeedSnapshot with(long newBatch) {
@@ -35,6 +35,8 @@ public record FeedSnapshot(
 
     /// Returns the status as JSON, with its time replaced by `now`.
     String json(Instant now) {
+        // The first occurrence of this text is replaced, so that the status need not be serialized
+        // again.
         String time = status.at().toString();
         int position = json.indexOf(time);
         return json.substring(0, position) + now + json.substring(position + time.length());

@@ -35,7 +35,8 @@ record ContinuityExit(
             cluster.refresh(difference.subject());
         }
         // Until its probes return, a resource seems stopped, and any scheduler would start it, so
-        // the plans would not differ. So first wait until Pacemaker's scheduler has nothing to do.
+        // the plans would not differ. So first wait until Pacemaker's scheduler (Stock) has nothing
+        // to do. Running serves as the empty plan to compare with.
         boolean isIdle =
                 waiting.isTrueWithin(
                         PROBE_SECONDS,

@@ -24,6 +24,7 @@ final class EventLoop {
             Native.libc("write", Native.returningLong(JAVA_INT, ADDRESS, JAVA_LONG));
     private static final MethodHandle READ =
             Native.libc("read", Native.returningLong(JAVA_INT, ADDRESS, JAVA_LONG));
+    /// Calls the function of a [Watch], whose address is the first argument.
     private static final MethodHandle DISPATCH =
             Native.byAddress(Native.returningInt(JAVA_INT, JAVA_INT, ADDRESS));
 
@@ -43,6 +44,7 @@ final class EventLoop {
 
     EventLoop() {
         try {
+            // The counter starts at 0, and no flags are set.
             wakeUpDescriptor = (int) EVENTFD.invokeExact(0, 0);
         } catch (Throwable thrown) {
             throw Native.unexpected(thrown);
@@ -70,6 +72,7 @@ final class EventLoop {
         wake();
     }
 
+    /// Ends the current `poll`, by adding 1 to the 8-byte counter of the `eventfd`.
     void wake() {
         try (Arena arena = Arena.ofConfined()) {
             long _ =
@@ -85,6 +88,7 @@ final class EventLoop {
         // A copy, because the callbacks add and remove watches.
         var watched = List.copyOf(watches.entrySet());
         try (Arena arena = Arena.ofConfined()) {
+            // Entry 0 is the eventfd; the watches follow.
             var entries = arena.allocate((long) POLL_ENTRY * (watched.size() + 1), 4);
             setEntry(entries, 0, wakeUpDescriptor, POLLIN);
             for (int i = 0; i < watched.size(); i++)

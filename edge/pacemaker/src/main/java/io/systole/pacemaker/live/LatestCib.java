@@ -46,6 +46,8 @@ final class LatestCib {
     /// @param longest the timeout if the CIB manager is present, but slow. It grows with the [HostSlowness]
     void awaitFirst(CibWatch watch, Duration usual, Duration longest) throws ToolException {
         try (var _ = Wait.begin("Pacemaker's CIB manager")) {
+            // Wait in rounds of the usual timeout, and after each see whether the manager is
+            // present.
             long rounds = longest.dividedBy(usual);
             for (long round = 1; await(_ -> true, usual).isEmpty(); round++)
                 if (watch.manager() != CibWatch.Manager.PRESENT
