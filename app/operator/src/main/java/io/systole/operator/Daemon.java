@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 
 /// Assembles and starts the parts of `systoled`: the cluster connection, the journal, the API server and the periodic tasks.
 final class Daemon {
-    private static final Path HISTORY = Journal.DEFAULT_DIRECTORY;
+    private static final Path JOURNAL_DIRECTORY = Journal.DEFAULT_DIRECTORY;
 
     /// Requests are advanced at least this often, because a step can become due without a change of the CIB.
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
@@ -43,6 +43,7 @@ final class Daemon {
     private final FailingTasks tasks;
     private final RecurringFailure connection;
     private final HistoryWriter history;
+    /// Fetches from the other hosts the CIBs that are missing in the journal.
     private final MissedHistory missed;
 
     /// How long Corosync takes to give up a silent host. It is added to each CIB in the journal.
@@ -60,17 +61,17 @@ final class Daemon {
         Period kept = settings.keptHistory();
         connection = new RecurringFailure(log);
         tasks = new FailingTasks(log);
-        history = new HistoryWriter(HISTORY, kept, clock, tasks);
+        history = new HistoryWriter(JOURNAL_DIRECTORY, kept, clock, tasks);
         missed =
                 new MissedHistory(
-                        HISTORY, kept, thisHost, new Peers(tools), MissedHistory.PAUSES, log);
+                        JOURNAL_DIRECTORY, kept, thisHost, new Peers(tools), MissedHistory.PAUSES, log);
     }
 
     /// Connects to the cluster, waiting for Pacemaker if necessary, and starts the threads of all tasks.
     void start() {
         history.open();
         LiveCluster cluster = connect();
-        log.accept("Connected to the cluster. Its history is written to %s.".formatted(HISTORY));
+        log.accept("Connected to the cluster. Its history is written to %s.".formatted(JOURNAL_DIRECTORY));
         PeriodicTask requests = driveRequests(cluster);
         startThread(
                 "requests",
@@ -96,7 +97,7 @@ final class Daemon {
         new PeriodicTask(
                         "memory",
                         Pause.of(Duration.ofSeconds(30)),
-                        tasks.task("memory", ""),
+                        tasks.task("memory", /* recovery= */ ""),
                         "Unused memory is not released",
                         this::releaseMemory)
                 .start();
@@ -134,10 +135,10 @@ final class Daemon {
                         cluster,
                         clock,
                         named -> named.orElse(Policy.PACEMAKER),
-                        new JournalReader(HISTORY),
+                        new JournalReader(JOURNAL_DIRECTORY),
                         thisHost.name().map(NodeName::value).orElse(""),
                         thisHost::name);
-        Path state = HISTORY.resolveSibling("");
+        Path state = JOURNAL_DIRECTORY.resolveSibling("");
         var service =
                 new ApiService(
                         served, settings, state, ApiService.SOCKET, ApiService.PAUSE, tasks, log);

@@ -55,10 +55,10 @@ final class WarmUp {
             byte[] text = request(--remaining).getBytes(UTF_8);
             var reading =
                     SchedulerRequest.read(
-                            new Message(0, HeaderLayout.UNTIL_3_0_0, 0, MessageText.plain(text)));
+                            new Message(/* number= */ 0, HeaderLayout.UNTIL_3_0_0, /* flags= */ 0, MessageText.plain(text)));
             if (!(reading instanceof SchedulerRequest.Reading.Asked(var request)))
                 throw new IllegalStateException("the example is no question: " + reading);
-            var _ = new SchedulerReply(request, planning.apply(request), "").toXml();
+            var _ = new SchedulerReply(request, planning.apply(request), /* input= */ "").toXml();
         } catch (RuntimeException | StackOverflowError failure) {
             remaining = 0;
             log.warning(
@@ -67,6 +67,7 @@ final class WarmUp {
         }
     }
 
+    /// Returns a request as Pacemaker's controller sends it. Six consecutive numbers give each case under each policy.
     static String request(int number) {
         String option = "<nvpair id=\"option-cluster-name\"";
         String policy =

@@ -44,6 +44,8 @@ public final class ReplacedDigests {
         var unfencing = new UnfencingDigests(situation);
         for (var node : situation.inventory().nodes()) {
             var summary = unfencing.of(node);
+            // A node's unfencing summaries list several digests, which are extracted in their
+            // order.
             digests.put(
                     node.name().value(),
                     DIGEST.matcher(summary.all() + summary.secure())

@@ -18,7 +18,7 @@ public final class CibPruner {
         var removable = removable(cib.root());
         var root =
                 cib.root()
-                        .changingChild("status", status -> status(status, removable))
+                        .changingChild("status", status -> withoutAbsences(status, removable))
                         .changingChild(
                                 "configuration",
                                 configuration ->
@@ -79,7 +79,7 @@ public final class CibPruner {
                                                 "false")));
     }
 
-    private static Element status(Element element, Set<String> removable) {
+    private static Element withoutAbsences(Element element, Set<String> removable) {
         if (element.is("lrm_resources"))
             return element.withChildren(
                     element.children().stream()
@@ -88,7 +88,7 @@ public final class CibPruner {
                             .toList());
         if (element.is("status") || element.is("node_state") || element.is("lrm"))
             return element.withChildren(
-                    element.children().stream().map(child -> status(child, removable)).toList());
+                    element.children().stream().map(child -> withoutAbsences(child, removable)).toList());
         return element;
     }
 

@@ -27,6 +27,7 @@ public final class ActualResources {
     }
 
     private sealed interface Copy {
+        /// @param guest identifies the guest that the resource's parameters named at its start
         record Running(Role role, String guest) implements Copy {}
 
         record Paused() implements Copy {}
@@ -37,6 +38,7 @@ public final class ActualResources {
         int migrations;
         int stops;
         int crashes;
+        /// How often a second copy or guest was started while the first one still ran.
         int twice;
         int outages;
         Duration interrupted = Duration.ZERO;

@@ -59,6 +59,7 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
                         this);
     }
 
+    /// Returns the VM as the helper's classes need it. In the simulation its name serves as the path of its definition.
     private static Guest guest(String vm) {
         return new Guest(vm, Map.of("config", vm));
     }
@@ -81,7 +82,7 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
                                     .copies()
                                     .of(vm)
                                     .ifPresent(it -> reports.add(inspect(vm, it)));
-                    return new Inspection(reports, List.of());
+                    return new Inspection(reports, /* findings= */ List.of());
                 });
     }
 
@@ -104,7 +105,7 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
         return new GuestReport(
                 vm,
                 copy.digest(),
-                copy.version().isEmpty(),
+                /* isByHand= */ copy.version().isEmpty(),
                 DomainComparison.images(defined),
                 DomainComparison.between(defined, guest));
     }
@@ -127,7 +128,7 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
                     var reports = new ArrayList<CopyReport>();
                     for (var it : versions.entrySet())
                         reports.add(exchange.report(guest(it.getKey()), it.getValue()));
-                    return new Copies(reports, List.of());
+                    return new Copies(reports, /* errors= */ List.of());
                 });
     }
 

@@ -28,6 +28,7 @@ public record ProgressBar(PrintWriter screen, BooleanSupplier isShown) implement
     }
 
     public void show(String line) {
+        // The escape sequence erases the rest of the line.
         if (isShown.getAsBoolean()) screen.append("\r\u001b[K").append(line).flush();
     }
 

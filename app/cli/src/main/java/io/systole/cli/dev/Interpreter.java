@@ -97,7 +97,7 @@ final class Interpreter {
                 var alias =
                         CommandAliases.systoleCommand(first)
                                 .map(it -> CommandAliases.explanation(first, it) + "\n");
-                yield output(alias.orElse("") + answer(CommandAliases.translated(typed)));
+                yield output(alias.orElse("") + runCommandOrFault(CommandAliases.translated(typed)));
             }
         };
     }
@@ -106,7 +106,7 @@ final class Interpreter {
         return new Reply.Output(text.lines().toList());
     }
 
-    private String answer(List<String> words) {
+    private String runCommandOrFault(List<String> words) {
         String first = words.getFirst();
         if (commands.names().contains(first)) return run(words);
         try {
@@ -129,6 +129,7 @@ final class Interpreter {
         String first = words.getFirst();
         if (!first.matches("drain|undrain|maintenance") || words.contains("--plan"))
             return result.text();
+        // A later command that succeeds for a host clears the host's refusal.
         for (var host : dev.cluster().hosts()) {
             if (!words.contains(host.name().value())) continue;
             if (result.exitCode() == 0) refusedDrains.remove(host.name());

@@ -71,15 +71,17 @@ final class MaintenanceDriver {
             throws InterruptedException {
         Instant deadline = options.deadline(cluster.now());
         cluster.cluster().checkMayChange();
+        // The lease shows the cluster that this command is still alive.
         try (var lease = new RunLease(cluster.cluster())) {
             request.apply(accepted, work.runOptions(lease.isHeld()))
                     .ifPresent(MaintenanceRunCommand::fail);
+            // Let the watcher report on the hosts of the run, and on what their drains affect.
             execution
                     .watcher()
                     .scope()
                     .add(List.copyOf(MaintenanceRun.of(cluster.document()).keySet()));
             accepted.turns().forEach(it -> execution.watcher().scope().add(it.drain()));
-            return execution.withFailedChecks(follow(deadline), true);
+            return execution.withFailedChecks(follow(deadline), /* withEarlier= */ true);
         }
     }
 
@@ -89,11 +91,12 @@ final class MaintenanceDriver {
         execution.print("The cluster has changed, and the run is paused. The new plan:");
         plan.lines(options.display.display()).forEach(execution::print);
         getConsent(plan, cluster.document());
-        new MaintenanceRequests(cluster, Optional.empty())
-                .resume(plan, work.runOptions(false))
+        new MaintenanceRequests(cluster, /* reason= */ Optional.empty())
+                .resume(plan, work.runOptions(/* hasCommand= */ false))
                 .ifPresent(MaintenanceRunCommand::fail);
     }
 
+    /// Handles one host after the other, until the run is complete, is stuck or times out. Returns the exit code.
     private int follow(Instant deadline) throws InterruptedException {
         var watcher = execution.watcher();
         try (var _ = new InterruptMessage(continuationMessage(), this::recordInterruptedWork)) {
@@ -239,6 +242,7 @@ final class MaintenanceDriver {
     }
 
     /// Undrains the host after its work, unless `systole undrain` has done that already.
+    /// Resources whose move back would interrupt something stay where they are.
     private void undrain(NodeName host) {
         if (hostReadyForWork(cluster.view()).filter(host::equals).isEmpty()) return;
         cluster.change(document ->

@@ -44,7 +44,7 @@ final class ReportCollector {
     /// The minimum number of saved inputs that are searched for secrets, even if the archive includes fewer.
     private static final int SEARCHED_INPUTS = 20;
 
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
     private static final List<String> VERSIONS =
             List.of(
                     "pacemakerd --version",
@@ -117,7 +117,7 @@ final class ReportCollector {
 
     private Optional<String> output(String command) {
         try {
-            Programs.Result result = programs.run(LIMIT, List.of(command.split(" ")));
+            Programs.Result result = programs.run(COMMAND_TIMEOUT, List.of(command.split(" ")));
             return Optional.of(result.output()).filter(_ -> result.exitCode() == 0);
         } catch (ToolException absent) {
             return Optional.empty();
@@ -195,8 +195,8 @@ final class ReportCollector {
         }
     }
 
-    /// An unparsable file is left out, because its secrets can't be masked. The parser's message is left out too, because it
-    /// might quote a secret.
+    /// Reads a CIB, or lists the file as missing. An unparsable file is left out, because its secrets can't be masked. The
+    /// parser's message is left out too, because it might quote a secret.
     private Optional<TimedCib> readOrNote(Path file) {
         Optional<TimedCib> cib = read(file);
         if (cib.isEmpty()) missing.add(file + ": it can't be read as a CIB");

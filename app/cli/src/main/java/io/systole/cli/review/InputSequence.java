@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
 /// Detects duplicates, gaps and a wrong order in the saved scheduler inputs that `systole review` reads chronologically. Each
 /// host numbers each series (`pe-input`, `pe-warn`, `pe-error`) separately.
 final class InputSequence {
+    /// How an input relates to the one before: it follows directly, it follows after missing inputs, or it is the same
+    /// again.
     enum Position {
         NEXT,
         AFTER_GAP,
@@ -36,13 +38,13 @@ final class InputSequence {
     private final Map<Series, Numbered> latest = new HashMap<>();
     private final Set<NodeName> dcs = new HashSet<>();
     private final Consumer<InputProblem> problems;
-    private final ReviewSentences words;
+    private final ReviewSentences sentences;
     private Optional<SavedInput> last = Optional.empty();
     private boolean isOutOfOrder;
 
-    InputSequence(Consumer<InputProblem> problems, ReviewSentences words) {
+    InputSequence(Consumer<InputProblem> problems, ReviewSentences sentences) {
         this.problems = problems;
-        this.words = words;
+        this.sentences = sentences;
     }
 
     Optional<SavedInput> last() {
@@ -128,8 +130,8 @@ final class InputSequence {
                                         directory,
                                         prefix,
                                         files,
-                                        words.time(before.getFirst().at()),
-                                        words.time(now.at()))));
+                                        sentences.time(before.getFirst().at()),
+                                        sentences.time(now.at()))));
     }
 
     /// Returns the next expected number. A series wraps around to 0 or 1, depending on the version of Pacemaker.

@@ -31,7 +31,9 @@ final class DefinitionCopies {
 
     private final TargetHosts hosts;
     private final Map<String, FileHosts> fileHosts;
+    /// What each host has answered when its copies were read.
     private final Map<NodeName, Map<Call, Reply>> contents;
+    /// The planned writes on the first host of each file, and on the others; see [#write].
     private final Map<NodeName, List<Call>> firstWrites = new LinkedHashMap<>();
     private final Map<NodeName, List<Call>> otherWrites = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
@@ -129,6 +131,8 @@ final class DefinitionCopies {
 
     /// Writes the copies, first on the VM's host. That host's `systoled` may update the definition at the same time, and also
     /// begins there. So in a race, one of the two writers fails before it changes another host.
+    ///
+    /// @param remedy the advice that follows the message if a write fails
     void write(String remedy) {
         hosts.change(firstWrites, remedy);
         hosts.change(otherWrites, remedy);

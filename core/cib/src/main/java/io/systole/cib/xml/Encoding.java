@@ -39,6 +39,7 @@ final class Encoding {
         }
         if (begins(start, 0xFE, 0xFF) || begins(start, 0xFF, 0xFE))
             return reader(in, StandardCharsets.UTF_16);
+        // Without a byte order mark, the zero byte beside the first '<' reveals UTF-16.
         if (begins(start, 0, '<')) return reader(in, StandardCharsets.UTF_16BE);
         if (begins(start, '<', 0)) return reader(in, StandardCharsets.UTF_16LE);
         var declared = declared(new String(start, StandardCharsets.ISO_8859_1));

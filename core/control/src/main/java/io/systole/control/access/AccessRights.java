@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /// example passwords. A user who may change only a part can change nothing, because each change raises the version of the whole
 /// CIB.
 public final class AccessRights {
-    private static final Set<String> ALL = Set.of("/cib", "//cib", "/*");
+    private static final Set<String> WHOLE_CIB_XPATHS = Set.of("/cib", "//cib", "/*");
 
     /// The users to whom Pacemaker does not apply ACLs.
     private static final Set<String> SUPERUSERS = Set.of("root", "hacluster");
@@ -56,7 +56,7 @@ public final class AccessRights {
 
     /// Returns whether the permission covers the whole CIB.
     private static boolean coversWholeCib(Element permission) {
-        return ALL.contains(permission.attribute("xpath", "").strip())
+        return WHOLE_CIB_XPATHS.contains(permission.attribute("xpath", "").strip())
                 || (permission.attribute("object-type", "").equals("cib")
                         && permission.attribute("attribute").isEmpty());
     }

@@ -52,6 +52,7 @@ final class BalancePlanner {
     private final boolean isAutomatic;
 
     private final LoadLimits limits;
+    /// The VMs that have moved already, or that move in this plan. None moves a second time.
     private final Set<String> moved;
 
     private final Set<String> unhealthy = new HashSet<>();
@@ -66,8 +67,10 @@ final class BalancePlanner {
     /// The rejected targets, by VM.
     private final Map<String, Set<NodeName>> rejected = new HashMap<>();
 
+    /// Why each VM can't move, for the notes of the plan.
     private final Map<String, BalanceObstacle> obstacles = new TreeMap<>(NaturalOrder.INSTANCE);
 
+    /// The simulated cluster and its loads after the moves that were accepted so far.
     private Snapshot cluster;
     private ClusterLoad loads;
 
@@ -84,7 +87,7 @@ final class BalancePlanner {
         List<HostLoad> loads = planner.loads.loads();
         Optional<String> hindrance = hindrance(view);
         if (hindrance.isPresent())
-            return new BalancePlan(List.of(), List.of(hindrance.get()), loads, loads);
+            return new BalancePlan(/* moves= */ List.of(), /* notes= */ List.of(hindrance.get()), /* before= */ loads, /* after= */ loads);
         Optional<List<BalanceMove>> quick =
                 mostMoves > 1 && planner.states.size() > LARGE
                         ? planner.planWithOneSimulation(mostMoves)
@@ -169,7 +172,7 @@ final class BalancePlanner {
             Optional<ClusterLoad.Move> best = candidates().findFirst();
             if (best.isEmpty()) break;
             targets.put(best.get().vm().resource(), best.get().target());
-            moves.add(accept(best.get(), List.of(best.get()), List.of()));
+            moves.add(accept(best.get(), /* all= */ List.of(best.get()), /* migrating= */ List.of()));
         }
         if (moves.isEmpty() || targets.keySet().stream().anyMatch(this::mayMoveOthers))
             return Optional.empty();
@@ -233,6 +236,7 @@ final class BalancePlanner {
         return evident.isEmpty();
     }
 
+    /// Simulates the moves. Before the first simulation the CIB is pruned, which makes all of them faster.
     private MoveSimulation simulate(Map<String, NodeName> targets) {
         if (cluster == view.snapshot()) cluster = cluster.with(CibPruner.of(cluster.cib()).root());
         return MoveSimulation.of(cluster, targets);
@@ -252,6 +256,7 @@ final class BalancePlanner {
                 .isPresent()) return Optional.of(BalanceObstacle.EXCLUDED);
         if (unhealthy.contains(vm)) return Optional.of(BalanceObstacle.UNHEALTHY);
         if (withDiskJob.contains(vm)) return Optional.of(BalanceObstacle.DISK_JOB);
+        // A VM is left alone for a day after a failed migration.
         if (state.failedMigrations().stream()
                 .anyMatch(it ->
                         it.at().orElse(it.nextTry()).plus(Duration.ofDays(1)).isAfter(now.now())))
@@ -284,6 +289,8 @@ final class BalancePlanner {
             return reject(move, BalanceObstacle.NOT_ALLOWED);
         if (simulation.failsPrecheck()) return reject(move, BalanceObstacle.FAILS_CHECK);
         List<ResourceImpact.Live> live = simulation.impact().live();
+        // Other VMs may migrate along, as members of a group or by a colocation. Each must be free
+        // to move, and together they must still improve the balance.
         List<ClusterLoad.Move> all =
                 live.stream()
                         .flatMap(one ->
@@ -295,6 +302,7 @@ final class BalancePlanner {
                 || all.stream().anyMatch(it -> evidentObstacle(it).isPresent())
                 || !loads.gainsBy(all, limits)) return reject(move, BalanceObstacle.COMPANIONS);
         ClusterView next = simulation.afterwards();
+        // If the scheduler has work again once the location rule is gone, the move would not last.
         if (!next.isSettled())
             return reject(
                     move,
@@ -353,6 +361,7 @@ final class BalancePlanner {
         return Optional.empty();
     }
 
+    /// Returns sentences about hosts whose load is unknown and, if nothing moves or a host stays full, about the obstacles.
     private List<String> notes(boolean hasNoMoves) {
         var notes = new ArrayList<String>();
         var unknown =

@@ -21,7 +21,8 @@ public final class DomainComparison {
     /// Memory sizes that differ by less than this many bytes count as equal, because libvirt rounds the memory up.
     private static final long ALIGNMENT = 4 << 20;
 
-    /// A difference with the elements that it concerns.
+    /// A difference, with the element in the definition (`defined`) and the one that the guest uses (`used`). Either may be
+    /// missing.
     record Pair(DeviceChange change, Optional<Element> defined, Optional<Element> used) {}
 
     private final List<Pair> pairs = new ArrayList<>();
@@ -73,6 +74,11 @@ public final class DomainComparison {
         return pairs;
     }
 
+    /// Records a difference.
+    ///
+    /// @param key    identifies the device
+    /// @param before describes the device in the definition; empty if only the guest has it
+    /// @param after  describes the device in the guest; empty if only the definition has it
     private void add(
             Kind kind,
             String key,
@@ -90,7 +96,8 @@ public final class DomainComparison {
     /// Compares the devices of one kind. A defined device without an identity, such as an interface without a MAC address,
     /// matches any device of the guest that is still unmatched.
     private void devices(String name, Element defined, Element used) {
-        var left = new ArrayList<>(DomainXml.below(used, "devices", name).toList());
+        var unmatched = new ArrayList<>(DomainXml.below(used, "devices", name).toList());
+        // Devices with an identity are matched first, so that no other device takes their match.
         var all =
                 DomainXml.below(defined, "devices", name)
                         .sorted(Comparator.comparing(it -> identity(it).isEmpty()))
@@ -98,15 +105,15 @@ public final class DomainComparison {
         for (Element device : all) {
             String identity = identity(device);
             Optional<Element> match =
-                    left.stream()
+                    unmatched.stream()
                             .filter(it -> identity.isEmpty() || identity(it).equals(identity))
                             .findFirst();
-            match.ifPresent(left::remove);
+            match.ifPresent(unmatched::remove);
             if (match.isPresent()) compare(device, match.get());
             else if (!new DomainDisk(device).isOptional())
                 add(Kind.HARDWARE, key(device), label(device), "", Optional.of(device), match);
         }
-        for (Element added : left)
+        for (Element added : unmatched)
             add(Kind.HARDWARE, key(added), "", label(added), Optional.empty(), Optional.of(added));
     }
 
@@ -129,6 +136,7 @@ public final class DomainComparison {
     /// its image, so neither is a difference.
     private void compare(DomainDisk defined, DomainDisk used) {
         if (defined.isTransient() || (defined.isOptional() && used.image().isEmpty())) return;
+        // A disk holds the guest's data if it is writable. Anything else is a medium, such as a CD.
         boolean isData =
                 used.isWritable()
                         && used.element().attribute("device", "disk").matches("disk|lun")
@@ -143,6 +151,7 @@ public final class DomainComparison {
         else if (!used.backingImages().stream().limit(listed.size()).toList().equals(listed))
             detail = 2;
         else return;
+        // After a snapshot the guest writes to an overlay, which is backed by the defined image.
         Kind kind = used.backingImages().contains(defined.image()) ? Kind.OVERLAY : Kind.IMAGE;
         add(
                 isData ? kind : Kind.MEDIUM,
@@ -157,8 +166,8 @@ public final class DomainComparison {
         return (drive.image().isEmpty() ? "no medium" : drive.image()) + " in " + drive.target();
     }
 
-    /// Compares the memory. A guest that has its maximum is no difference: it has the maximum until its balloon driver has
-    /// started, and forever if it has no such driver.
+    /// Compares the maximum memory, and then the current memory. It is no difference if a guest currently has its maximum:
+    /// that is the case until its balloon driver has started, and forever if it has no such driver.
     private void memory(Element defined, Element used) {
         long most = size(used, "memory", 0);
         long definedMost = size(defined, "memory", 0);

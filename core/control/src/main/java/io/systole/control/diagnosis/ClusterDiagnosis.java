@@ -51,8 +51,8 @@ public final class ClusterDiagnosis {
                         status,
                         HostFencing.of(fencer, snapshot),
                         audit(snapshot, status, Audit.Workers.ONE_BY_ONE),
-                        new Reported.Known<>(List.of()),
-                        Optional.empty()));
+                        /* schedulers= */ new Reported.Known<>(List.of()),
+                        /* isRecorded= */ Optional.empty()));
     }
 
     /// Simulates the drain and the loss of each host. Returns nothing if that would take too long.

@@ -15,6 +15,7 @@ final class FencingDiagnostic {
         List<HostFencing> hosts = cluster.fencing();
         if (!cluster.snapshot().observe().isFencingEnabled()
                 || hosts.stream().allMatch(it -> it.devices().isEmpty())) return;
+        // Warn of each query of the fencer that has failed.
         hosts.stream()
                 .flatMap(host -> host.unknown().stream())
                 .distinct()
@@ -25,6 +26,8 @@ final class FencingDiagnostic {
                                         "It is not known whether fencing works. "
                                                 + ClusterStateDiagnostic.DOWN,
                                         NextStep.Known.FENCE_DEVICES.with())));
+        // These hosts have no known problem, but the cluster remembers no successful fencing of
+        // them.
         List<NodeName> unproven =
                 hosts.stream()
                         .filter(host ->

@@ -26,8 +26,8 @@ import java.util.function.Predicate;
 /// @param troubles   the problems of the idle cluster
 /// @param atRest whether the cluster has become idle before the deadline
 public record IdleWait(boolean atRest, Optional<String> waitingFor, List<ClusterProblem> troubles) {
-    /// How long the cluster must stay idle. An election, a clean-up or a changed node attribute reaches the CIB only after a
-    /// moment.
+    /// How long the cluster must stay idle. An election, a clean-up or a changed node attribute reaches the CIB only after
+    /// a moment.
     private static final Duration CONFIRMATION = Duration.ofSeconds(3);
 
     /// Polls the cluster until it has shown no activity for [#CONFIRMATION], and the DC confirms that it is idle.
@@ -61,7 +61,7 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
                 unchangedSince = cluster.now();
             }
             if (awaited.isPresent() && !cluster.now().isBefore(deadline))
-                return new IdleWait(false, awaited, List.of());
+                return new IdleWait(/* atRest= */ false, awaited, List.of());
             if (hasLasted && !awaited.equals(reported)) {
                 awaited.ifPresent(listener);
                 reported = awaited;
@@ -74,7 +74,7 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
             view = next;
             activity = present;
         }
-        return new IdleWait(true, Optional.empty(), ClusterProblem.of(view, cluster.status(view)));
+        return new IdleWait(/* atRest= */ true, /* waitingFor= */ Optional.empty(), ClusterProblem.of(view, cluster.status(view)));
     }
 
     /// Describes what the cluster is doing, or will do by itself. Empty if it is idle.
@@ -123,6 +123,7 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
     /// Describes the next attempt at a failed migration, if there will be one. A migration is repeated after its backoff only if
     /// the scheduler still wants the move. After `migration-attempts` failures the VM counts as held, and nothing is awaited.
     private static Optional<String> retry(Snapshot cluster, PrimitiveState vm) {
+        // Schedule for the second after each backoff, to see whether the VM would migrate then.
         return vm.failedMigrations().stream()
                 .map(PrimitiveState.FailedMigration::nextTry)
                 .filter(at -> !vm.hasUsedUpAttempts() && at.isAfter(cluster.now()))

@@ -30,7 +30,7 @@ final class ConvergenceController {
     private Duration wanted;
 
     /// @param maxPause the longest pause; zero switches this controller off
-    /// @param estimatesEnd false if the time that is left is only that of the first pass, as with `xl`
+    /// @param estimatesEnd whether the hypervisor estimates the end of the migration; `xl` estimates only its first pass
     ConvergenceController(Duration maxPause, boolean estimatesEnd) {
         this.estimatesEnd = estimatesEnd;
         this.maxPause = maxPause;

@@ -13,14 +13,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Publishes this host's [MigrationReport]s in a node attribute. Each write aborts the running transition, so the attribute is
-/// written only when a report is new.
+/// Publishes this host's [MigrationReport]s in a node attribute. Each write aborts the running transition, so the attribute
+/// is written only when a report is new.
+///
+/// A report is stored under the transition key of its migration, and is dropped with that migration's history entry. The
+/// error of a failed migration is needed for longer, so it is stored again under an *error key*; see
+/// [RetainedMigrationError].
 final class LocalMigrationReports {
     private final Predicate<String> writer;
     private final Map<String, MigrationReport> published = new LinkedHashMap<>();
     private final List<MigrationReport> deferred = new ArrayList<>();
 
-    /// Maps the transition key of a migration to the key under which its error is kept longer; see [RetainedMigrationError].
+    /// The error key of each `migrate_to` that this host has recorded.
     private final Map<String, String> errorKeysByTransitionKey = new HashMap<>();
 
     /// The keys of the errors that must stay published after their history entries are gone.

@@ -49,7 +49,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
             if (!turns.isEmpty())
                 state = afterTurn(turns.getLast().refill(), turns.getLast().host());
             ChangePlan drain =
-                    ChangePlan.of(state, Request.drain(host), Optional.empty(), isForced);
+                    ChangePlan.of(state, Request.drain(host), /* reason= */ Optional.empty(), isForced);
             turns.add(new Turn(host, drain, refill(state.with(drain.changed()), host)));
         }
         return new RunPlan(List.copyOf(turns), isForced);
@@ -72,7 +72,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
     /// Plans the undrain of a host, from the state in which its drain is complete.
     private static ChangePlan refill(Snapshot draining, NodeName host) {
         return ChangePlan.of(
-                draining.afterRunningWork().atRest(), new UndrainHosts(List.of(host), false));
+                draining.afterRunningWork().atRest(), new UndrainHosts(List.of(host), /* isAlone= */ false));
     }
 
     /// Returns the simulated state after a host's turn: its resources are back, and the rules that moved them are removed.
@@ -157,7 +157,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
             PlanReport refill =
                     PlanReport.of(
                             turn.refill().before(),
-                            WhatIf.of(new UndrainHosts(List.of(turn.host()), false)));
+                            WhatIf.of(new UndrainHosts(List.of(turn.host()), /* isAlone= */ false)));
             takes += refill.takes();
             if (!turn.refill().outages().isEmpty()) parts.add(refill);
         }
@@ -170,17 +170,17 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 ImpactText.count(
                         steps.stream().filter(it -> it.how() == PlanReport.Manner.LIVE).count(),
                         outages.size(),
-                        0),
+                        /* doubts= */ 0),
                 takes,
                 steps,
                 outages,
                 joined(parts, PlanReport::blockers),
-                obstacle().stream().toList(),
-                List.of(),
+                /* refusals= */ obstacle().stream().toList(),
+                /* cancelled= */ List.of(),
                 joined(parts, PlanReport::pinned),
                 joined(parts, PlanReport::notes),
-                List.of(),
-                Optional.empty(),
+                /* changes= */ List.of(),
+                /* command= */ Optional.empty(),
                 parts.getLast().after());
     }
 

@@ -94,14 +94,14 @@ final class WhatIfPlanner {
                 .findFirst()
                 .flatMap(host ->
                         ChangePlan.of(before, move)
-                                .refusal(move, false)
+                                .refusal(move, /* isForced= */ false)
                                 .map(reason ->
                                         new Blocker(
                                                 move.resource(),
                                                 host,
                                                 reason.replaceAll("\\s*\n\\s*", " "),
-                                                List.of(),
-                                                reason)));
+                                                /* remedies= */ List.of(),
+                                                /* kind= */ reason)));
     }
 
     private static boolean isMove(Request request) {
@@ -110,8 +110,8 @@ final class WhatIfPlanner {
 
     /// Simulates one transition after the other, and skips ahead to the retry of a failed migration. Call this only once.
     PlanReport make() {
-        var possible = new WhatIf(accepted, whatIf.lost(), whatIf.failedMigrations());
-        Snapshot cluster = possible.in(before).afterRunningWork();
+        var acceptedWhatIf = new WhatIf(accepted, whatIf.lost(), whatIf.failedMigrations());
+        Snapshot cluster = acceptedWhatIf.in(before).afterRunningWork();
         boolean isChange = !CibValues.hasSameConfiguration(before.document(), cluster.document());
         Schedule schedule = cluster.schedule();
         var firstPlan = new ChangePlan(before, cluster.document(), schedule, schedule.impact());
@@ -130,6 +130,8 @@ final class WhatIfPlanner {
             } else break;
             schedule = cluster.schedule();
         }
+        // The blockers are the refused moves, the resources that are still held at the end, and the
+        // VMs in doubt that block a drain.
         List<AdvisedAnswer<HeldResource>> stays = Advisor.stays(schedule);
         var blockers = new ArrayList<>(refused);
         stays.forEach(it -> blockers.add(blocker(it)));
@@ -140,8 +142,8 @@ final class WhatIfPlanner {
                                 it.resource(),
                                 it.node(),
                                 it.because(),
-                                List.of(it.remedy()),
-                                it.fact()));
+                                /* remedies= */ List.of(it.remedy()),
+                                /* kind= */ it.fact()));
         List<String> refusals = refusals();
         var view = ClusterView.atRest(cluster);
         return new PlanReport(
@@ -153,10 +155,10 @@ final class WhatIfPlanner {
                 List.copyOf(blockers),
                 refusals,
                 cancelled(),
-                firstPlan.overriddenPins().stream()
+                /* pinned= */ firstPlan.overriddenPins().stream()
                         .map(ChangePlan.OverriddenPin::resource)
                         .toList(),
-                Stream.concat(
+                /* notes= */ Stream.concat(
                                 objections.stream(),
                                 accepted.stream()
                                         .flatMap(request ->
@@ -164,16 +166,16 @@ final class WhatIfPlanner {
                                                         .notes(request).stream()))
                         .distinct()
                         .toList(),
-                accepted.stream().anyMatch(RestoreConfiguration.class::isInstance)
+                /* changes= */ accepted.stream().anyMatch(RestoreConfiguration.class::isInstance)
                         ? ConfigurationDifference.between(before.document(), firstPlan.changed())
                         : List.of(),
-                whatIf.requests().isEmpty()
+                /* command= */ whatIf.requests().isEmpty()
                         ? Optional.empty()
                         : Optional.of(
                                 whatIf.requests().stream()
                                         .map(Request::command)
                                         .collect(Collectors.joining(" && "))),
-                ClusterStatus.of(cluster, view, Map.of()));
+                ClusterStatus.of(cluster, view, /* migrations= */ Map.of()));
     }
 
     /// Returns why requests would be refused, planning each after the earlier ones. A drain's obstacles become blockers instead.
@@ -183,7 +185,7 @@ final class WhatIfPlanner {
         for (Request request : accepted)
             if (!request.needsPrechecks() && !isMove(request)) {
                 var plan = ChangePlan.of(cluster, request);
-                plan.refusal(request, false).ifPresent(refusals::add);
+                plan.refusal(request, /* isForced= */ false).ifPresent(refusals::add);
                 cluster = plan.after();
             }
         return List.copyOf(refusals);
@@ -248,6 +250,7 @@ final class WhatIfPlanner {
         elapsed = transition.ends();
     }
 
+    /// Whether `step` takes the same VM from the same host, and so replaces an earlier step.
     private static boolean isSame(String vm, Optional<NodeName> from, PlannedStep step) {
         return step.vm().equals(vm) && step.from().isPresent() && step.from().equals(from);
     }

@@ -40,6 +40,8 @@ final class NoteWriter {
         return others().stream().filter(it -> CibValues.isOnline(cluster.document(), it)).toList();
     }
 
+    /// Changes the CIB. A refused change is tried again if another writer has changed the configuration meanwhile.
+    ///
     /// @param change returns its argument if nothing is to be changed
     void change(UnaryOperator<Element> change) throws IOException {
         for (int attempt = 1; ; attempt++) {

@@ -18,6 +18,8 @@ public record WrittenEdit(
         DefinitionVersion version,
         List<NodeName> lacking,
         boolean acceptsOutdated) {
+    /// Returns the VM's notes with this version recorded. If the version is recorded already, a lacking host that the notes
+    /// no longer list as outdated is not listed again.
     public DefinitionNotes appliedTo(DefinitionNotes notes) {
         boolean isRecorded = notes.version().equals(Optional.of(version));
         return notes.withVersion(
@@ -28,7 +30,7 @@ public record WrittenEdit(
                 .withOutdatedDisks(stillOutdated(notes, definition, acceptsOutdated));
     }
 
-    /// Returns the disks that this definition leaves outdated.
+    /// Returns the disks that this definition leaves outdated; none if the operator has accepted them.
     public static List<OutdatedDisk> stillOutdated(
             DefinitionNotes notes, Definition definition, boolean isAccepted) {
         return notes.outdatedDisks().stream()

@@ -47,6 +47,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
         return MaintenanceRun.withoutReturn(cancelled(document, now), movableUnit(document));
     }
 
+    /// Returns the CIB in which the resource is to stay on the source of its migration.
     private Element cancelled(Element document, Instant now) {
         Optional<NodeName> drained = source(document).filter(it -> Drain.isOn(document, it));
         if (drained.isPresent())
@@ -54,7 +55,8 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                     MigrationRule.end(document, movableUnit(document)),
                     drained.get(),
                     NameLookup.parts(document, resource));
-        // A queued migration may begin before the change arrives.
+        // Removing the request is not enough, because a queued migration may begin before this
+        // change arrives. So the resource is requested to move to its source.
         return source(document)
                 .map(it -> MigrationRule.begin(document, movableUnit(document), it, now))
                 .orElse(document);
@@ -81,6 +83,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                 : Optional.of(resource + " is not being migrated.");
     }
 
+    /// Refuses if the migration can't be aborted, or if a pin would move the resource all the same.
     @Override
     public Optional<String> refusal(ChangePlan plan) {
         Snapshot cluster = plan.before();

@@ -21,7 +21,8 @@ public final class DrainForecast {
 
     private DrainForecast() {}
 
-    /// Returns why hosts can't be emptied, if that is certain.
+    /// Returns why hosts can't be emptied, if that is certain. It is not certain for a host that waits for the retry or the
+    /// end of a migration.
     public static Optional<String> obstacles(ChangePlan plan, List<NodeName> hosts) {
         Snapshot cluster = plan.after();
         // Simulate all transitions only if something may stay on its host.
@@ -43,6 +44,7 @@ public final class DrainForecast {
     /// Returns a note for each host that can't be shut down when it is empty.
     public static List<String> quorum(ChangePlan plan, List<NodeName> hosts) {
         var notes = new ArrayList<String>();
+        // This kind of view saves a run of the scheduler.
         var view = ClusterView.unsettled(plan.after());
         for (NodeName host : hosts) {
             ShutdownSafety shutdown = view.shutdown(host);
@@ -97,7 +99,9 @@ public final class DrainForecast {
         return notes;
     }
 
-    /// Returns the progress of a drain. It counts as blocked only when no host is still emptying or worth waiting for.
+    /// Returns the progress of a drain. It counts as blocked only when no host is still emptying, or may yet become empty
+    /// by itself, for example by the retry of a migration. An empty host must stay on if its shutdown would do harm, such
+    /// as the loss of the quorum.
     static Progress progress(ClusterView view, List<NodeName> hosts) {
         var ready = new ArrayList<String>();
         var blocked = new ArrayList<String>();
@@ -133,7 +137,7 @@ public final class DrainForecast {
         if (isUnderWay) return new Progress.UnderWay("");
         if (!waiting.isEmpty()) return new Progress.UnderWay(String.join("\n", waiting));
         if (!blocked.isEmpty()) return new Progress.Blocked(String.join("\n", blocked));
-        ready.add("Next, after the work: " + new UndrainHosts(hosts, false).command());
+        ready.add("Next, after the work: " + new UndrainHosts(hosts, /* isAlone= */ false).command());
         return hosts.stream().allMatch(host -> view.shutdown(host).isHarmless())
                 ? new Progress.Done(String.join("\n", ready))
                 : new Progress.MustStayOn(String.join("\n", ready));

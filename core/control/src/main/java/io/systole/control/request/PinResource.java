@@ -47,6 +47,7 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
                                 .formatted(pin().describe(resource), resource, host));
     }
 
+    /// Whether all parts of the resource run only on the host, without a failure or a pending operation.
     private boolean runs(ClusterView view) {
         List<String> parts = NameLookup.parts(view.document(), resource);
         return view.snapshot().observe().primitives().stream()

@@ -19,6 +19,7 @@ import java.util.Optional;
 public record SyncDefinitions(
         List<String> resources, Map<String, List<String>> storage, List<String> remarks)
         implements VmRequest {
+    /// Records the time of the request in a cluster option, so that the request appears in the cluster's history.
     @Override
     public Element in(Element document, Instant now) {
         return resources.isEmpty()
@@ -27,6 +28,7 @@ public record SyncDefinitions(
                         document, "systole-synced", Long.toString(now.getEpochSecond()));
     }
 
+    /// Also adds the missing constraints between the VMs and their `storage`.
     @Override
     public Element in(Snapshot cluster) {
         var writer = new VmResources(cluster);

@@ -85,6 +85,8 @@ final class Histories {
                 .max(OLDEST_FIRST);
     }
 
+    /// Returns the presence after the last operation. After a failed start the resource counts as stopped. After a
+    /// `migrate_to`, whatever its result, the source's history alone can't show where the resource runs.
     private static Presence presenceAfter(PastOperation operation) {
         if (operation.is(Task.MONITOR) && !operation.isRecurring() && operation.saysAbsent())
             return Presence.STOPPED;

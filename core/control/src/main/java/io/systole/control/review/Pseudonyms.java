@@ -38,10 +38,10 @@ final class Pseudonyms {
                         origin.trigger(),
                         resource(origin.resource()),
                         host(origin.host()),
-                        List.of()),
+                        /* rules= */ List.of()),
                 it.continuity(),
-                "",
-                List.of());
+                /* input= */ "",
+                /* because= */ List.of());
     }
 
     private String resource(String name) {

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /// Follows one resource through a series of saved inputs, and finds its interruptions. The operation histories show what
 /// happened. The plan of the previous input gives the reason, and fills gaps in the histories.
 ///
-/// The tracker is a state machine: the resource has never run, is up on a host, or is down. An interruption is open while
-/// the resource is down, and is passed on when it is up again.
+/// The tracker is a state machine: the resource has never run, is up on a host, is up but overlooked by the cluster, or is
+/// down. An interruption is open while the resource is down, and is passed on when it is up again.
 final class ResourceTracker {
     /// The change from one input to the next.
     ///
@@ -40,7 +40,8 @@ final class ResourceTracker {
 
     private record Up(NodeName host) implements State {}
 
-    /// The resource runs on a host whose history wrongly shows the resource as stopped.
+    /// The resource runs on the target of a migration that was cut short, but that host's history wrongly shows it as
+    /// stopped.
     private record Overlooked(NodeName host) implements State {}
 
     /// @param isPresumed the only evidence is that the host is unreachable. The host may return with the resource still running
@@ -77,6 +78,8 @@ final class ResourceTracker {
         if (state instanceof NeverRan) {
             state = firstSeen(step);
         } else if (state instanceof Overlooked(var host)) {
+            // The loss of the host, or a probe there, ends the wrong record. The resource then
+            // counts as having been up there, and is judged below.
             boolean hasNews = !step.histories().isMember(host) || isOnlyProbed(step, host);
             state = hasNews ? new Up(host) : firstSeen(step);
         } else if (state instanceof Up(var host) && isRestarted(step)) {
@@ -101,6 +104,7 @@ final class ResourceTracker {
                 .orElse(state);
     }
 
+    /// Whether a new start is recorded that had a stop before it. A reload, for example, is also recorded as a start.
     private boolean isRestarted(Step step) {
         return step.news(resource, Task.START).findAny().isPresent()
                 && !step.plan().startsWithoutStop(resource);
@@ -126,7 +130,7 @@ final class ResourceTracker {
         var planned = planned(step.plan(), host).filter(_ -> here == Presence.UNKNOWN);
         if (planned.isPresent()) {
             boolean isCertain = !histories.isMember(host) || isProvenByDependant(step);
-            return new Down(isCertain ? planned.get().confirmed() : planned.get(), false);
+            return new Down(isCertain ? planned.get().confirmed() : planned.get(), /* isPresumed= */ false);
         }
         if (histories.isMember(host)) return new Up(host);
         return new Down(
@@ -136,7 +140,7 @@ final class ResourceTracker {
                         host,
                         step.input().at(),
                         Accuracy.AT_LEAST),
-                true);
+                /* isPresumed= */ true);
     }
 
     /// Returns the next state of a resource that was down, and ends its interruption if it runs again.
@@ -153,7 +157,7 @@ final class ResourceTracker {
         var host = histories.hostWhere(resource, Presence.RUNS);
         if (host.isEmpty())
             return histories.of(resource, it.host()) == Presence.STOPPED
-                    ? new Down(it.confirmed(), false)
+                    ? new Down(it.confirmed(), /* isPresumed= */ false)
                     : down;
         boolean isSameHost = host.get().equals(it.host());
         // The resource never stopped if it runs on the host that was unreachable, or has migrated
@@ -190,24 +194,24 @@ final class ResourceTracker {
                         .filter(_ ->
                                 !isOnlyProbed(step, host)
                                         || !step.plan().sparesUnderOwnPolicy(resource));
-        if (planned.isEmpty()) return new Down(withoutPlan(step, host, stop), false);
+        if (planned.isEmpty()) return new Down(withoutPlan(step, host, stop), /* isPresumed= */ false);
 
         // A real probe has found the resource stopped. That overrides the replay under continuity,
         // which only assumes that the resource survived.
         InterruptionAssessment assessment =
                 isOnlyProbed(step, host) ? planned.get().unavoidable() : planned.get();
         if (stop.isEmpty() || step.isAfterGap() || wasDownBefore(assessment))
-            return new Down(plannedInterruption(step.plan(), host, assessment).confirmed(), false);
+            return new Down(plannedInterruption(step.plan(), host, assessment).confirmed(), /* isPresumed= */ false);
         return new Down(
                 new PastInterruption(
                         resource,
                         host,
                         stop.get(),
-                        false,
-                        Optional.empty(),
+                        /* onlyPlanned= */ false,
+                        /* end= */ Optional.empty(),
                         Accuracy.EXACT,
                         assessment),
-                false);
+                /* isPresumed= */ false);
     }
 
     /// Returns an interruption that the previous plan does not explain.
@@ -232,12 +236,14 @@ final class ResourceTracker {
                 resource,
                 host,
                 began,
-                false,
-                Optional.empty(),
+                /* onlyPlanned= */ false,
+                /* end= */ Optional.empty(),
                 accuracy,
                 InterruptionAssessment.unplanned(trigger, resource, host, step.input()));
     }
 
+    /// Returns the interruption that the plan intends. There is none if the input names `continuity`, and that policy has
+    /// nothing to do.
     private Optional<PastInterruption> planned(PastPlan plan, NodeName host) {
         return plan.assessment(resource)
                 .filter(_ -> !plan.isIdleUnderOwnPolicy())
@@ -250,8 +256,8 @@ final class ResourceTracker {
                 resource,
                 host,
                 plan.input().at(),
-                true,
-                Optional.empty(),
+                /* onlyPlanned= */ true,
+                /* end= */ Optional.empty(),
                 wasDownBefore(assessment) ? Accuracy.AT_LEAST : Accuracy.AT_MOST,
                 assessment);
     }

@@ -64,7 +64,7 @@ public final class DependencyTree {
                 String next = roots.remove();
                 if (shown.contains(next)) continue;
                 text.paragraph("  ", next);
-                addBelow(next, 2);
+                addBelow(next, /* depth= */ 2);
             }
     }
 
@@ -97,6 +97,7 @@ public final class DependencyTree {
 
     private void addSeparations(List<Colocation> separations) {
         if (!separations.isEmpty()) text.paragraph("On different hosts:");
+        // One line for each resource's mandatory separations, and one for its optional ones.
         var lines = new LinkedHashMap<String, List<Colocation>>();
         for (Colocation it : separations)
             lines.computeIfAbsent(

@@ -15,7 +15,7 @@ public final class ClusterForecast {
 
     /// A forecast that knows nothing, so that every resource and host counts as busy.
     static final ClusterForecast UNKNOWN =
-            new ClusterForecast(null, ClusterView::staysWithoutAdvice);
+            new ClusterForecast(/* cluster= */ null, ClusterView::staysWithoutAdvice);
 
     /// Finds the held resources of a schedule, with or without their fixes.
     private final Function<Schedule, List<AdvisedAnswer<HeldResource>>> advice;

@@ -134,6 +134,8 @@ public final class UnfinishedMigrations {
                 roleChanges(it.target(), it)
                         .filter(entry -> !entry.task().equals(Task.MIGRATE_FROM))
                         .anyMatch(entry -> HistoryOrder.compareAcrossNodes(entry, it.entry()) > 0);
+        // Some step must be running or planned: the stop on the source, the arrival, or the next
+        // one.
         return !isSuperseded
                 && isOnline(it)
                 && (!onSource.isEmpty()
@@ -146,6 +148,7 @@ public final class UnfinishedMigrations {
                 .allMatch(host -> CibValues.isOnline(cluster.document(), new NodeName(host)));
     }
 
+    /// Returns the starts, stops and migration steps of the migrating resource on the host.
     private Stream<HistoryEntry> roleChanges(String host, RecordedMigration migration) {
         return histories.entries(host, migration.resource()).stream()
                 .filter(it -> it.task().equals(Task.START) || STEPS.contains(it.task()));

@@ -105,7 +105,8 @@ public final class VmResources {
                         .orElse(kind.usualTransport()));
         List<String> options =
                 others(kind).map(it -> it.getOrDefault("migrate_options", "")).distinct().toList();
-        // Options that `doctor` warns of, or that belong to local disks, are not copied.
+        // An empty value is not copied, nor are options that `doctor` warns of, or that belong to
+        // local disks.
         if (options.size() == 1
                 && !options.getFirst().matches("|.*(postcopy|--p2p|--copy-storage).*"))
             parameters.put("migrate_options", options.getFirst());
@@ -138,6 +139,8 @@ public final class VmResources {
                 .map(it -> it.attribute("name", ""));
     }
 
+    /// Returns the utilization attributes that a VM gets: those that the hosts declare, or the agent's usual two if the
+    /// cluster does not use utilization.
     private List<String> utilizationNames() {
         return usesUtilization() ? capacities().distinct().toList() : List.of("cpu", "hv_memory");
     }
@@ -166,11 +169,11 @@ public final class VmResources {
         if (vm.definition().guestKind().lacks(GuestCapability.TIMEOUT)) migrationTimeout *= 5;
         Element operations =
                 Element.of("operations")
-                        .adding(operation(id, "start", 0, 120))
-                        .adding(operation(id, "stop", 0, 180))
-                        .adding(operation(id, "monitor", 30, 60))
-                        .adding(operation(id, "migrate_to", 0, migrationTimeout))
-                        .adding(operation(id, "migrate_from", 0, 120));
+                        .adding(operation(id, "start", /* interval= */ 0, /* timeout= */ 120))
+                        .adding(operation(id, "stop", /* interval= */ 0, /* timeout= */ 180))
+                        .adding(operation(id, "monitor", /* interval= */ 30, /* timeout= */ 60))
+                        .adding(operation(id, "migrate_to", /* interval= */ 0, migrationTimeout))
+                        .adding(operation(id, "migrate_from", /* interval= */ 0, /* timeout= */ 120));
         Element primitive =
                 Element.of(
                                 "primitive",

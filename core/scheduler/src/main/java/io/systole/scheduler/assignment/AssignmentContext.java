@@ -39,6 +39,7 @@ final class AssignmentContext {
     /// Whether any host has reported that it can't run some VM. If none has, the search for a better host is skipped.
     final boolean hasUnfitHosts;
 
+    /// The indexes of the clones for which [#beginRoleChoice] was called.
     private final BitSet choosingRoles = new BitSet();
     final Rebalancing rebalancing;
     final PreferenceOnlyMoves preferenceOnlyMoves;
@@ -111,6 +112,8 @@ final class AssignmentContext {
             return builder.isManaged(resource);
         }
 
+        /// Whether the bundle's colocations apply to this resource inside it. For a clone they do once its roles are being
+        /// chosen, and for any other resource once it is placed.
         @Override
         public boolean representsBundle(Resource inside) {
             return inside instanceof Clone

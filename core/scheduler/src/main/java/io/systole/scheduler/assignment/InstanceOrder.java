@@ -56,16 +56,17 @@ final class InstanceOrder implements Comparator<Resource> {
     /// Prefers, in this sequence: a usable node, a node that the parent has a score for, a node with fewer instances so
     /// far, an instance that has not failed, a higher score from colocations, and a lower instance number.
     private int compareActive(ActiveInstance a, ActiveInstance b) {
-        int byUse =
+        int byUsability =
                 Boolean.compare(
                         context.builder.isUsable(b.node()), context.builder.isUsable(a.node()));
-        if (byUse != 0) return byUse;
+        if (byUsability != 0) return byUsability;
         var parentA = parentScores(a);
         var parentB = parentScores(b);
         boolean knownA = parentA.isPresent() && parentA.get().has(a.node());
         boolean knownB = parentB.isPresent() && parentB.get().has(b.node());
         if (!knownA && !knownB) return 0;
         if (knownA != knownB) return Boolean.compare(knownB, knownA);
+        // The parent's counter is the number of its instances that the node has been given so far.
         int byCount =
                 Integer.compare(parentA.get().counter(a.node()), parentB.get().counter(b.node()));
         if (byCount != 0) return byCount;
@@ -100,9 +101,10 @@ final class InstanceOrder implements Comparator<Resource> {
                 active.instance(), _ -> calculateColocationScore(active));
     }
 
+    /// Starts from the node's own score, and adds the preferences of the instance's primaries, then of its dependents.
     private Score calculateColocationScore(ActiveInstance active) {
         var scores = new NodeScores(context.inventory.nodes());
-        scores.set(active.node(), context.builder.of(active.node()).recordScore(), Cause.NODE, "");
+        scores.set(active.node(), context.builder.of(active.node()).recordScore(), Cause.NODE, /* detail= */ "");
         for (Colocation colocation : context.partners.thisWith(active.instance()))
             scores = context.preferences.addPrimary(colocation, active.instance(), scores);
         for (Colocation colocation : context.partners.withThis(active.instance())) {

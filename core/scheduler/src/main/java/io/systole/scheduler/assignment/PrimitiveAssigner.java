@@ -37,11 +37,15 @@ final class PrimitiveAssigner {
         this.builder = context.builder;
     }
 
+    /// Places the primitive unless it is placed already, and returns its node.
+    ///
+    /// @param wanted a node that is taken if its score is as high as the best
     Optional<Node> assign(Primitive primitive, Optional<Node> wanted, AssignmentMode mode) {
         Collective parent = primitive.parent().orElse(null);
         // A member or instance is placed as a part of its parent, which usually places it, too.
         if (parent != null && !builder.isInAssignment(parent)) context.assign(parent, wanted, mode);
         if (!builder.isUnassigned(primitive)) return builder.node(primitive);
+        // A cycle of colocations has led back to this resource.
         if (builder.isInAssignment(primitive)) return Optional.empty();
         builder.begin(primitive);
         applyColocations(primitive);
@@ -53,6 +57,7 @@ final class PrimitiveAssigner {
         if (cantFence) builder.markUnmanaged(primitive);
         decide(primitive, wanted, mode);
         builder.end(primitive);
+        // A remote node can be used only if its connection has a node and will be up.
         if (primitive.isConnection())
             primitive
                     .remoteNode()
@@ -66,15 +71,15 @@ final class PrimitiveAssigner {
     }
 
     private void applyColocations(Primitive primitive) {
-        List<Colocation> thisWith = context.partners.thisWith(primitive);
-        List<Colocation> withThis = context.partners.withThis(primitive);
-        for (Colocation colocation : thisWith)
+        List<Colocation> asDependent = context.partners.thisWith(primitive);
+        List<Colocation> asPrimary = context.partners.withThis(primitive);
+        for (Colocation colocation : asDependent)
             if (colocation.score().isMandatory()) applyColocation(primitive, colocation);
-        for (Colocation colocation : withThis)
+        for (Colocation colocation : asPrimary)
             if (colocation.score().isMandatory()) addPreferences(primitive, colocation);
-        for (Colocation colocation : thisWith)
+        for (Colocation colocation : asDependent)
             if (!colocation.score().isMandatory()) applyColocation(primitive, colocation);
-        for (Colocation colocation : withThis)
+        for (Colocation colocation : asPrimary)
             if (!colocation.score().isMandatory()) addPreferences(primitive, colocation);
     }
 
@@ -86,7 +91,7 @@ final class PrimitiveAssigner {
                         || (colocation.score().isNegative() && !colocation.score().isMandatory());
         NodeScores before = builder.scores(primitive);
         if (builder.isUnassigned(colocation.primary()))
-            context.assign(colocation.primary(), Optional.empty(), AssignmentMode.FINAL);
+            context.assign(colocation.primary(), /* wanted= */ Optional.empty(), AssignmentMode.FINAL);
         ColocationScores.Effect effect = context.colocationScores.apply(colocation, primitive);
         builder.changePriority(primitive, effect.priority());
         builder.changeScores(primitive, effect.scores());
@@ -95,6 +100,7 @@ final class PrimitiveAssigner {
             builder.changeScores(primitive, before);
     }
 
+    /// Adds the preferences of the colocation's dependent to the scores of its primary, unless they would leave no node.
     private void addPreferences(Primitive primitive, Colocation colocation) {
         if (!context.influence.affectsPrimary(colocation)) return;
         builder.changeScores(
@@ -141,7 +147,7 @@ final class PrimitiveAssigner {
     private void choose(Primitive primitive, Optional<Node> wanted, AssignmentMode mode) {
         CapacityFilter capacity = checkCapacity(primitive);
         for (Node node : capacity.tooSmall())
-            builder.scores(primitive).ban(node, Cause.CAPACITY, "");
+            builder.scores(primitive).ban(node, Cause.CAPACITY, /* detail= */ "");
         if (!builder.isUnassigned(primitive)) return;
         var target = wanted.or(capacity::recommended);
         bestNode(primitive, builder.scores(primitive), target)
@@ -209,6 +215,7 @@ final class PrimitiveAssigner {
                 context.inventory.policy());
     }
 
+    /// Returns the capacity that the resource needs together with those that must run with it.
     private Utilization needOfAll(Primitive primitive) {
         var together = ColocatedSet.of(primitive, context.partners, builder);
         return CapacityFilter.need(together, builder::need, builder);
@@ -232,8 +239,8 @@ final class PrimitiveAssigner {
             unfit.addAll(context.situation.of(partner).unfit().defects().keySet());
         if (!unfit.contains(best)) return best;
         NodeScores scores = builder.scores(primitive).copy();
-        unfit.forEach(node -> scores.ban(node, Cause.MIGRATION, ""));
-        return bestNode(primitive, scores, Optional.empty())
+        unfit.forEach(node -> scores.ban(node, Cause.MIGRATION, /* detail= */ ""));
+        return bestNode(primitive, scores, /* wanted= */ Optional.empty())
                 .filter(node -> !unfit.contains(node) && isAcceptable(primitive, node))
                 .orElse(best);
     }

@@ -34,6 +34,8 @@ public record UnfitTargets(PlanReview review) {
     private List<Holds.Ban> bans(Primitive vm) {
         var activity = review.situation().of(vm);
         UnfitHosts unfit = activity.unfit();
+        // `areExcluded` is false if the VM can't stay where it is. An unfinished migration that
+        // dictates the node is not redirected.
         boolean applies =
                 unfit.areExcluded()
                         && activity.requiredNode().isEmpty()

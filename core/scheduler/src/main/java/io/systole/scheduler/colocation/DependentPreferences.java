@@ -11,10 +11,11 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.Placements;
 
-/// Adds the node preferences of colocated resources to the scores of one resource, the target. The weaker the colocations on the
-/// path to the target, the less a preference counts.
+/// Adds the node preferences of colocated resources to the scores of one resource, the *target*. For example, if web is
+/// colocated with db and prefers node1, db gains points on node1. The weaker the colocations on the path to the target, the
+/// less a preference counts. A node that can't be used counts as banned by the dependent.
 ///
-/// A node that can't be used counts as banned by the dependent.
+/// This class starts the walks along the colocations, and [PreferencePropagation] carries them out.
 public final class DependentPreferences {
     private final PreferencePropagation.Context context;
 
@@ -36,6 +37,9 @@ public final class DependentPreferences {
     }
 
     /// Returns the target's scores plus the preferences of the colocation's dependent.
+    ///
+    /// @param negative     whether the preferences may turn a score negative, and so exclude a node
+    /// @param ifNoNodeLeft whether the preferences are ignored if they leave no usable node
     public NodeScores addDependent(
             Colocation colocation,
             Resource target,
@@ -43,13 +47,13 @@ public final class DependentPreferences {
             Negative negative,
             IfNoNodeLeft ifNoNodeLeft) {
         return walk(target, Direction.TO_DEPENDENTS, negative)
-                .add(colocation.dependent(), colocation, scores, 1, ifNoNodeLeft);
+                .add(colocation.dependent(), colocation, scores, /* factor= */ 1, ifNoNodeLeft);
     }
 
     /// Returns the target's scores plus the preferences of the colocation's primary.
     public NodeScores addPrimary(Colocation colocation, Resource target, NodeScores scores) {
         return walk(target, Direction.TO_DEPENDENTS, Negative.KEEP)
-                .add(colocation.primary(), colocation, scores, 1, IfNoNodeLeft.KEEP);
+                .add(colocation.primary(), colocation, scores, /* factor= */ 1, IfNoNodeLeft.KEEP);
     }
 
     /// As {@link #addDependent}, but ignores paths through the target itself.
@@ -61,7 +65,7 @@ public final class DependentPreferences {
             IfNoNodeLeft ifNoNodeLeft) {
         var walk = walk(target, Direction.TO_DEPENDENTS, negative);
         walk.exclude(target);
-        return walk.add(colocation.dependent(), colocation, scores, 1, ifNoNodeLeft);
+        return walk.add(colocation.dependent(), colocation, scores, /* factor= */ 1, ifNoNodeLeft);
     }
 
     /// Returns the resource's scores plus the preferences of all its primaries. The result serves only to sort resources.
@@ -74,12 +78,13 @@ public final class DependentPreferences {
         return withPrimaries(resource, last, context.placements().scores(last));
     }
 
+    /// Returns the scores plus the preferences of all primaries of `source`, which is the target or its last member.
     private NodeScores withPrimaries(Resource target, Resource source, NodeScores scores) {
         if (!context.placements().hasOpenNode(scores)) return scores;
         var walk = walk(source, Direction.TO_PRIMARIES, Negative.KEEP);
         walk.exclude(target);
         walk.exclude(source);
-        return walk.addFrom(source, scores, 1);
+        return walk.addFrom(source, scores, /* factor= */ 1);
     }
 
     private PreferencePropagation walk(Resource target, Direction direction, Negative negative) {

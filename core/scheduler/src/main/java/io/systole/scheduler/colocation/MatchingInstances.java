@@ -73,9 +73,12 @@ final class MatchingInstances {
     private List<Node> candidates(Resource dependent) {
         var location = placements.location(dependent);
         if (location.isPresent()) return List.of(location.get());
-        return placements.order().sorted(placements.scores(dependent), Optional.empty());
+        return placements.order().sorted(placements.scores(dependent), /* preferred= */ Optional.empty());
     }
 
+    /// Returns the first instance that is not blocked, and whose assigned node `fits`.
+    ///
+    /// @param role the instance's next role; `UNKNOWN` for any
     private Optional<Resource> first(Clone primary, Role role, BiPredicate<Resource, Node> fits) {
         for (Resource instance : placements.children(primary)) {
             if (role != Role.UNKNOWN && placements.nextRole(instance) != role) continue;

@@ -41,7 +41,7 @@ final class ImpliedColocations {
         for (Resource member : group.children()) {
             of(member);
             if (before != null && group.isCollocated()) {
-                add("#group-members", member, before, Score.INFINITY, member.options().critical());
+                add("#group-members", member, before, Score.INFINITY, /* influence= */ member.options().critical());
             }
             before = member;
         }
@@ -66,7 +66,7 @@ final class ImpliedColocations {
                                 address,
                                 replica.container(),
                                 Score.INFINITY,
-                                true);
+                                /* influence= */ true);
                     });
             replica.connection().ifPresent(this::of);
         }
@@ -85,10 +85,10 @@ final class ImpliedColocations {
                 primitive,
                 primitive.launcher().get(),
                 ofBundle ? BUNDLE_CONNECTION : Score.INFINITY,
-                true);
+                /* influence= */ true);
     }
 
-    /// See {@link Constraints#confiningConnection(Primitive)}.
+    /// Returns the connection to the remote or guest node to which the resource's launcher confines it, if there is one.
     static Optional<Primitive> confiningConnection(Primitive primitive) {
         if (primitive.isConnection() || primitive.launcher().isEmpty()) return Optional.empty();
         Primitive launcher = primitive.launcher().get();
@@ -98,6 +98,9 @@ final class ImpliedColocations {
         return Optional.empty();
     }
 
+    /// Adds a colocation that applies in any role.
+    ///
+    /// @param influence whether the dependent's preferences affect the placement of the primary
     private void add(
             String id, Resource dependent, Resource primary, Score score, boolean influence) {
         found.accept(
@@ -107,9 +110,9 @@ final class ImpliedColocations {
                         primary,
                         score,
                         ColocationReader.DEFAULT_ATTRIBUTE,
-                        Role.UNKNOWN,
-                        Role.UNKNOWN,
+                        /* dependentRole= */ Role.UNKNOWN,
+                        /* primaryRole= */ Role.UNKNOWN,
                         influence,
-                        false));
+                        /* explicit= */ false));
     }
 }

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Adds the orders for a dependant that needs only a minimum of instances (`clone-min`, `require-all=false`). This is one of the
-/// rules of [DependencyOrders]. Example: a running `web` needs one instance of `disk`, and the instance on xen3 stays up.
+/// rules of [DependencyOrders]. An [Event] is a task of a resource, such as its start.
+///
+/// Example: a running `web` needs one instance of `disk`, and the instance on xen3 stays up. By the constraint (left),
+/// web would wait for any one new instance. With these orders (right), it waits only for the instance on its target.
 ///
 /// ```
 /// disk start on xen2 ─┬─> any one ─> web arrives on xen2            disk start on xen2 ─> web arrives on xen2
@@ -65,6 +68,8 @@ final class MinimumOrders {
         boolean needsRollingRestart = false;
         for (Event then : ordering.thens()) {
             for (Event dependant : orders.dependants(then)) {
+                // A running dependant needs no new instance if the ordering is optional, or if it
+                // does not depend on the whole clone; see servedBy().
                 boolean reliesOnRunningInstances =
                         dependant.resource() instanceof Primitive user
                                 && situation.of(user).isActive()
@@ -95,6 +100,7 @@ final class MinimumOrders {
             for (Event first : ordering.firsts()) orders.add(first, dependant, OrderFlag.PLAIN);
     }
 
+    /// Whether the resource changes its node, and can't migrate live.
     private boolean movesByRestart(Primitive user) {
         var activity = situation.of(user);
         return !activity.migratable()
@@ -122,6 +128,8 @@ final class MinimumOrders {
                     .forEachPrimitive(server -> {
                         if (!assignment.node(server).equals(to)) return;
                         var start = new Event(server, first.task());
+                        // An instance that is up elsewhere moves here. That order is dropped if it
+                        // closes a cycle, which `YIELDS` allows.
                         if (!serving.isUp(server, first.task()))
                             orders.add(start, dependant, OrderFlag.PLAIN);
                         else if (!situation.of(server).active().contains(to.get()))
@@ -143,6 +151,7 @@ final class MinimumOrders {
         return serving.countStayingUp(ordering) >= ordering.minimum();
     }
 
+    /// Whether `on-move=keep` lets the dependant keep running.
     boolean isKept(Ordering.AtLeast ordering, Primitive user) {
         return keptDuringMove.isKept(ordering, user);
     }

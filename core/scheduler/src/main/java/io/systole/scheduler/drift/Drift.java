@@ -70,7 +70,8 @@ public final class Drift {
         return agentChanged.contains(resource);
     }
 
-    /// Whether the resource's new parameters may name another guest or service than the running one.
+    /// Whether the resource's new parameters seem to name another guest or service than the running one, or a monitor could
+    /// not rule that out. Such a resource can't migrate.
     public boolean isReplaced(Primitive resource) {
         return replaced.contains(resource);
     }
@@ -81,7 +82,8 @@ public final class Drift {
         return awaitingChangeMonitor.contains(resource);
     }
 
-    /// Returns the comparisons that can be made only after containers have been placed.
+    /// Returns the comparisons that can be made only after containers have been placed. They concern the connections of
+    /// bundles, whose parameters include the address of the container's host.
     public List<DeferredComparison> deferredComparisons() {
         return deferredComparisons;
     }
@@ -94,7 +96,7 @@ public final class Drift {
         var found = new ArrayList<Difference>();
         switch (deferred) {
             case DeferredComparison.OfOperation(var connection, var node, var entry) ->
-                    comparison.judge(connection, node, entry, false, address, found);
+                    comparison.judge(connection, node, entry, /* rescheduled= */ false, address, found);
             case DeferredComparison.OfFailure(var connection, var node, var entry) ->
                     comparison.judgeFailure(connection, node, entry, address, found);
         }

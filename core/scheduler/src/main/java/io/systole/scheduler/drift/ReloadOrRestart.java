@@ -62,7 +62,7 @@ final class ReloadOrRestart {
             HistoryEntry entry,
             Optional<String> address,
             List<Difference> found) {
-        var result = situation.digests().compare(resource, node, entry, false, address);
+        var result = situation.digests().compare(resource, node, entry, /* rescheduled= */ false, address);
         if (result != Comparison.SAME && result != Comparison.UNKNOWN) {
             found.add(clear(resource, node, "resource parameters have changed"));
         }
@@ -123,7 +123,7 @@ final class ReloadOrRestart {
         return false;
     }
 
-    /// A one-time operation is repeated by a new start.
+    /// Requests that the operation is run again. A recurring operation is repeated itself, and any other by a new start.
     private static void restart(
             Primitive resource, Node node, HistoryEntry entry, List<Difference> found) {
         TaskName task = entry.interval().isRecurring() ? entry.task() : Task.START;
@@ -131,11 +131,14 @@ final class ReloadOrRestart {
         unfence(resource, node, "Device parameters changed", found);
     }
 
+    /// If the resource is a fence device, requests that the node is unfenced again with the new parameters.
     private static void unfence(
             Primitive resource, Node node, String reason, List<Difference> found) {
         if (resource.isFenceDevice()) found.add(new Difference.Unfence(resource, node, reason));
     }
 
+    /// Requests a reload, unless the resource is unmanaged or has failed. As in Pacemaker, a resource whose start is still
+    /// running is stopped instead.
     private void reload(Primitive resource, Node node, List<Difference> found) {
         var activity = situation.of(resource);
         if (!activity.managed() || activity.failed()) return;

@@ -54,13 +54,14 @@ final class CauseSearch {
     private final DecidedPlan decided;
     private final Situation situation;
     private final Assignment assignment;
+    /// Finds the causes that lie in a resource or node itself, such as settings and failures.
     private final OwnCauses own;
+    /// Finds why a resource stays on its node.
     private final StayCauses stays;
     private final int maxDepth;
     private final Set<Query> seenQueries = new HashSet<>();
 
-    /// The queries that are being answered, the outermost first. Its size is 1 for the resource that the user has asked
-    /// about.
+    /// The queries that are being answered, the outermost first.
     private final List<Query> path = new ArrayList<>();
 
     CauseSearch(DecidedPlan decided) {
@@ -100,7 +101,13 @@ final class CauseSearch {
         return path.size() > 1;
     }
 
-    /// Returns the causes of the resource's outcome.
+    /// Whether the current query is the outermost one, about the resource that the user has asked about.
+    private boolean isAskedAbout() {
+        return path.size() == 1;
+    }
+
+    /// Returns the causes of the resource's outcome. If there are none, a start is explained by the resource being meant to
+    /// run, and an unchanged resource by what keeps it on its node.
     List<Cause> of(Primitive primitive) {
         var found = new ArrayList<>(outcomeCauses(primitive));
         Outcome outcome = decided.outcome(primitive);
@@ -146,6 +153,8 @@ final class CauseSearch {
                         .flatMap(it -> it.node().stream());
         for (Node node : awaited.distinct().filter(decided.analysis.fenced()::contains).toList())
             found.add(new Reason.WaitsForFencing(name, node.name()).causedBy(unfit(node)));
+        // The change also waits for each operation in progress, other than a monitor, of any
+        // resource.
         for (Primitive other : decided.busy) {
             var pending = situation.of(other).pending().orElseThrow();
             var node = pending.node().name();
@@ -209,7 +218,7 @@ final class CauseSearch {
         var reason = new HoldReason.Migration(activity.migration());
         return activity.requiredNode().stream()
                 .map(node ->
-                        kept(new Hold(primitive, node, Hold.Strength.KEEP_NODE, reason), List.of()))
+                        kept(new Hold(primitive, node, Hold.Strength.KEEP_NODE, reason), /* why= */ List.of()))
                 .toList();
     }
 
@@ -219,7 +228,7 @@ final class CauseSearch {
                         name,
                         hold.node().name(),
                         List.of(hold.because()),
-                        hold instanceof DirectedMove
+                        /* sent= */ hold instanceof DirectedMove
                                 && !situation
                                         .currentNode(hold.resource())
                                         .equals(Optional.of(hold.node())))
@@ -229,6 +238,7 @@ final class CauseSearch {
     /// Returns the causes beneath a fixed placement. If it prevents an interruption, these come from the earlier planning
     /// round in which that interruption happened. Some holds, such as that of a cancelled migration, need no further cause.
     private List<Cause> causesOfFixedPlacement(FixedPlacement hold) {
+        // A cheaper plan has sent the resource there. It displaces resources of a lower priority.
         if (hold instanceof DirectedMove(var winner, var node, DirectedMove.Spares _))
             return situation.runningOn(node).stream()
                     .filter(it -> decided.analysis.displacing(it).contains(winner))
@@ -244,7 +254,9 @@ final class CauseSearch {
                         || it.reason() instanceof HoldReason.AwaitsJob
                         || it.reason() instanceof HoldReason.NoFitHost)) return List.of();
         boolean spares = hold instanceof Hold it && it.reason() instanceof HoldReason.Spares;
+        // The resource is held because of the state of another one, so explain that one's outcome.
         if (related != hold.resource() && !spares) return outcomeCauses(related);
+        // Otherwise explain what would have happened in the last round without this hold.
         return decided.without(hold).stream()
                 .map(earlier ->
                         new Reason.Spared(earlier.outcome(related))
@@ -310,7 +322,7 @@ final class CauseSearch {
         if (!isDecidedByOwnState) found.addAll(placementCauses(primitive, outcome));
         // That an instance stays promoted is explained only if the user has asked about it.
         if (!isDecidedByOwnState
-                && (path.size() == 1
+                && (isAskedAbout()
                         || outcome.role() != Role.PROMOTED
                         || outcome.is(Verb.PROMOTE))) found.addAll(role(primitive));
         if (!outcome.before().isEmpty())
@@ -356,17 +368,21 @@ final class CauseSearch {
                         .flatMap(it -> decided.plan.culprit(it).stream());
         if (outcome.disturbed() && culprits.anyMatch(PlannedAction::isUnfencing))
             found.add(new Reason.Unfencing(outcome.name()).asLeaf());
+        // `waits` knows the actions that would wait forever.
         if (decided.waits.affects(primitive)) {
             found.addAll(decided.waits.causes(primitive));
             found.addAll(own.unmanaged(primitive));
         } else if (outcome.isStuck()
                 || outcome.disturbed()
                 || (found.isEmpty() && !outcome.is(Verb.START))) {
+            // Look for another resource that is responsible, and widely if nothing explains the
+            // outcome.
             boolean isUnexplained =
                     found.isEmpty()
                             || outcome.isStuck()
                             || (!outcome.healthy() && assignment.node(primitive).isPresent());
-            // If the resource has no node, placementCauses() has already explained that.
+            // If the resource has no node, placementCauses() has already named the resources that
+            // it must run with or after.
             for (Cause other : responsibleResource(primitive, isUnexplained))
                 if (isUnexplained
                         || outcome.healthy()
@@ -396,7 +412,7 @@ final class CauseSearch {
         if (assignment.holds().of(primitive).isPresent()) {
             List<Cause> kept = kept(primitive);
             // If the node is usable, only a preference could have moved the resource.
-            return home.filter(it -> path.size() == 1 && assignment.of(it).isUsable()).stream()
+            return home.filter(it -> isAskedAbout() && assignment.of(it).isUsable()).stream()
                     .flatMap(it -> stays.preferredElsewhere(primitive, it).stream())
                     .findFirst()
                     .map(it -> List.of(it.causedBy(kept)))
@@ -459,7 +475,7 @@ final class CauseSearch {
                                                     ? "is mounted"
                                                     : "runs")
                             : cold.because().reason();
-            found.add(new Reason.NotLive(name, detail, isUnset && primitive.isVm()).asLeaf());
+            found.add(new Reason.NotLive(name, detail, /* unset= */ isUnset && primitive.isVm()).asLeaf());
         }
         if (!primitive.isVm()) return found;
         for (Colocation colocation : decided.index.primaries(primitive))
@@ -483,15 +499,15 @@ final class CauseSearch {
         var suspects = decided.analysis.possibleCauses(primitive, isUnexplained);
         var here = new ArrayList<>(situation.of(primitive).active());
         assignment.node(primitive).ifPresent(here::add);
-        var concerned =
+        var candidates =
                 suspects.filter(other -> path.stream().noneMatch(it -> it.resource() == other))
                         .filter(this::isPossibleCause)
                         .toList();
-        if (concerned.isEmpty()) return List.of();
+        if (candidates.isEmpty()) return List.of();
         // Among a clone's instances, the one on the same node is the likeliest cause.
-        Primitive first = concerned.getFirst();
+        Primitive first = candidates.getFirst();
         Primitive other =
-                concerned.stream()
+                candidates.stream()
                         .filter(it ->
                                 it.baseId().equals(first.baseId())
                                         && !Collections.disjoint(situation.of(it).active(), here))

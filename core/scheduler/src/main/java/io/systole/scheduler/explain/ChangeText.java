@@ -11,6 +11,7 @@ final class ChangeText {
 
     /// Returns a whole sentence, such as "web migrates live from xen1 to xen2: it keeps running."
     static String render(Outcome outcome) {
+        // An instance of an anonymous clone that stays stopped has no name of its own in messages.
         if (outcome.change().isEmpty()
                 && outcome.before().isEmpty()
                 && !outcome.name().equals(outcome.resource()))
@@ -37,6 +38,7 @@ final class ChangeText {
                     + (outcome.role() == Role.UNPROMOTED ? ", and is not promoted" : "");
         }
         Phrase phrase = phrase(outcome.change().get());
+        // A resource that is active on several nodes is stopped on all of them.
         if (outcome.before().size() > 1
                 && outcome.disturbed()
                 && outcome.healthy()
@@ -51,6 +53,7 @@ final class ChangeText {
         return (phrase.verb().equals("be") ? "is" : phrase.verb() + "s") + phrase.rest();
     }
 
+    /// A verb in its base form, and the words that follow it.
     private record Phrase(String verb, String rest) {}
 
     private static Phrase phrase(ResourceChange change) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 
 /// Explains why a node has too little capacity for a resource. A part of [CauseSearch].
 record RoomCauses(DecidedPlan decided) {
+    /// Returns the cause: the node does not declare a capacity that the resource needs, or has too little of it left.
     Cause of(Resource resource, Node node) {
         List<Reason.Shortage> shortages = shortages(resource, node);
         List<String> undeclared =
@@ -55,6 +56,7 @@ record RoomCauses(DecidedPlan decided) {
         return found;
     }
 
+    /// Returns the utilization attributes of which the resource needs more than the node has left after the placement.
     List<Reason.Shortage> shortages(Resource resource, Node node) {
         var found = new ArrayList<Reason.Shortage>();
         for (UtilizationLine line : decided.assignment.utilizationLines())

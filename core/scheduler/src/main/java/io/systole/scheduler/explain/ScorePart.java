@@ -79,6 +79,7 @@ public record ScorePart(Kind kind, String by, Score points) {
     }
 
     static ScorePart of(ScoreContribution contribution) {
+        // Each cause of a contribution has a kind of the same name.
         return new ScorePart(
                 Kind.valueOf(contribution.cause().name()),
                 contribution.detail(),

@@ -23,6 +23,7 @@ public final class GraphWriter {
     private final Assignment assignment;
     private final StepWriter steps;
     private final int priorityLimit;
+    /// The ids of the actions that have a step, and of those that some step waits for.
     private final BitSet written = new BitSet();
     private final BitSet awaited = new BitSet();
     private final List<Synapse> synapses = new ArrayList<>();
@@ -77,14 +78,14 @@ public final class GraphWriter {
         var missing = (BitSet) awaited.clone();
         missing.andNot(written);
         if (missing.isEmpty()) return List.of();
-        var hopeless = new TreeMap<Integer, Step>();
+        var missingSteps = new TreeMap<Integer, Step>();
         for (PlannedAction action : plan.chosen()) {
             for (PlannedInput input : plan.inputs(action)) {
                 PlannedAction first = input.action();
                 if (input.isTaken() && missing.get(first.id()))
-                    hopeless.put(first.id(), steps.write(first, false));
+                    missingSteps.put(first.id(), steps.write(first, /* arrives= */ false));
             }
         }
-        return List.copyOf(hopeless.values());
+        return List.copyOf(missingSteps.values());
     }
 }

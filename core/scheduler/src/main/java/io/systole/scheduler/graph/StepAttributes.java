@@ -34,26 +34,30 @@ final class StepAttributes {
         this.routes = new RemoteRoutes(situation, assignment);
     }
 
+    /// Returns the attributes of the action's step. Their names and precedence mirror Pacemaker's graphs.
+    ///
     /// @param addressed whether the step names its node
     SequencedMap<String, String> of(PlannedAction action, boolean addressed) {
         var attributes = new TreeMap<String, String>();
         attributes.put("crm_feature_set", FEATURE_SET);
         action.ownParameters().forEach(attributes::putIfAbsent);
-        parameters(action, attributes);
+        addParameters(action, attributes);
         if (action.is(Task.MIGRATE_TO))
             action.primitive().ifPresent(vm -> addThrottle(vm, attributes));
-        action.meta().forEach((name, value) -> putMeta(attributes, name, value, false));
+        action.meta().forEach((name, value) -> putMeta(attributes, name, value, /* overwrite= */ false));
         if (addressed && action.node().isPresent()) {
             Node node = action.node().get();
-            putMeta(attributes, "on_node", node.name().value(), false);
-            putMeta(attributes, "on_node_uuid", node.id(), false);
+            putMeta(attributes, "on_node", node.name().value(), /* overwrite= */ false);
+            putMeta(attributes, "on_node_uuid", node.id(), /* overwrite= */ false);
         }
         action.resource().ifPresent(resource -> addOfAncestors(resource, attributes));
         if (action.node().isPresent()) addHost(action, attributes);
         return attributes;
     }
 
-    private void parameters(PlannedAction action, Map<String, String> attributes) {
+    /// Adds the resource's parameters. A collective's action without a node has none. `addr=#uname` is the placeholder of a
+    /// bundle's connection; see [#addressOf].
+    private void addParameters(PlannedAction action, Map<String, String> attributes) {
         if (action.resource().isEmpty()) return;
         Resource resource = action.resource().get();
         if (action.node().isEmpty() && !(resource instanceof Primitive)) return;
@@ -67,6 +71,8 @@ final class StepAttributes {
                                         : value));
     }
 
+    /// Extends `migrate_options`, so that a busy guest is throttled. Only `migrate_to` may get this value: the parameters
+    /// of other operations are compared with the configuration, and a difference restarts the VM.
     private void addThrottle(Primitive vm, Map<String, String> parameters) {
         ConvergenceOptions.of(situation.inventory().policy(), vm, parameters)
                 .migrateOptions(parameters)
@@ -114,12 +120,12 @@ final class StepAttributes {
     private static void addOfPrimitive(Primitive primitive, Map<String, String> attributes) {
         primitive
                 .instanceNumber()
-                .ifPresent(number -> putMeta(attributes, "clone", Integer.toString(number), true));
+                .ifPresent(number -> putMeta(attributes, "clone", Integer.toString(number), /* overwrite= */ true));
         primitive
                 .meta("remote-node")
-                .ifPresent(guest -> putMeta(attributes, "remote_node", guest, true));
+                .ifPresent(guest -> putMeta(attributes, "remote_node", guest, /* overwrite= */ true));
         launcherOf(primitive)
-                .ifPresent(launcher -> putMeta(attributes, "container", launcher.id(), true));
+                .ifPresent(launcher -> putMeta(attributes, "container", launcher.id(), /* overwrite= */ true));
         externalAddress(primitive)
                 .ifPresent(address -> attributes.put("pcmk_external_ip", address));
     }
@@ -128,6 +134,7 @@ final class StepAttributes {
         return primitive.launcher();
     }
 
+    /// Returns the IP address of the bundle's replica in which the primitive runs, if there is one.
     private static Optional<String> externalAddress(Primitive primitive) {
         if (!(primitive.topIncludingBundle() instanceof Bundle bundle)) return Optional.empty();
         for (Bundle.Replica replica : bundle.replicas()) {
@@ -139,19 +146,19 @@ final class StepAttributes {
 
     private static void addOfClone(Clone clone, Map<String, String> attributes) {
         var copies = clone.copies();
-        putMeta(attributes, "globally_unique", Boolean.toString(clone.isUnique()), true);
-        putMeta(attributes, "notify", Boolean.toString(clone.options().notifies()), true);
-        putMeta(attributes, "clone_max", Integer.toString(copies.max()), true);
-        putMeta(attributes, "clone_node_max", Integer.toString(copies.perNode()), true);
+        putMeta(attributes, "globally_unique", Boolean.toString(clone.isUnique()), /* overwrite= */ true);
+        putMeta(attributes, "notify", Boolean.toString(clone.options().notifies()), /* overwrite= */ true);
+        putMeta(attributes, "clone_max", Integer.toString(copies.max()), /* overwrite= */ true);
+        putMeta(attributes, "clone_node_max", Integer.toString(copies.perNode()), /* overwrite= */ true);
         if (!clone.isPromotable()) return;
         // Older agents know only the names with "master".
         for (String prefix : new String[] {"promoted", "master"}) {
-            putMeta(attributes, prefix + "_max", Integer.toString(copies.promotedMax()), true);
+            putMeta(attributes, prefix + "_max", Integer.toString(copies.promotedMax()), /* overwrite= */ true);
             putMeta(
                     attributes,
                     prefix + "_node_max",
                     Integer.toString(copies.promotedPerNode()),
-                    true);
+                    /* overwrite= */ true);
         }
     }
 
@@ -162,7 +169,7 @@ final class StepAttributes {
         action.resource()
                 .flatMap(resource -> resource.meta("container-attribute-target"))
                 .ifPresent(
-                        target -> putMeta(attributes, "container_attribute_target", target, true));
-        putMeta(attributes, "physical_host", host.get().name().value(), true);
+                        target -> putMeta(attributes, "container_attribute_target", target, /* overwrite= */ true));
+        putMeta(attributes, "physical_host", host.get().name().value(), /* overwrite= */ true);
     }
 }

@@ -59,8 +59,8 @@ final class EvacuationBeforeRecovery {
         return found.withFixedPlacements(new EvacuationBeforeRecovery(review).moves());
     }
 
-    /// Drops the moves away from a healthy instance that has since got a hold, and so is not stopped after all. Otherwise the VM
-    /// would leave, come back, and leave again.
+    /// Drops the moves that avoid a healthy instance which a later round has held, so that it is not stopped after all.
+    /// Otherwise the VM would leave, come back, and leave again.
     static Holds withoutNeedless(Holds holds, Situation situation) {
         var needless = new ArrayList<Primitive>();
         for (FixedPlacement fixed : holds.all())
@@ -87,6 +87,7 @@ final class EvacuationBeforeRecovery {
         return moves;
     }
 
+    /// Returns the parts of clone instances that the plan interrupts, by the node on which they run.
     private Map<Node, List<Primitive>> stoppedInstances() {
         var stopped = new LinkedHashMap<Node, List<Primitive>>();
         for (Interruption interruption : analysis.interruptions())
@@ -96,6 +97,7 @@ final class EvacuationBeforeRecovery {
         return stopped;
     }
 
+    /// Whether the plan leaves a healthy VM on its only node, although nothing ties it there and it could migrate alone.
     private boolean staysAndMayLeave(Primitive vm) {
         var activity = situation.of(vm);
         return vm.isMigratable()
@@ -118,6 +120,7 @@ final class EvacuationBeforeRecovery {
         return false;
     }
 
+    /// Whether the VM is ordered after the instance, and would stop with it. With `on-move=keep` it keeps running.
     private boolean uses(Primitive vm, Primitive instance) {
         return constraintIndex.dependencies(vm).contains(instance)
                 && constraintIndex.onMove(instance, vm) != OnMove.KEEP;

@@ -36,6 +36,8 @@ record StandingHolds(Situation situation, RunningResources running) {
                                 : new HoldReason.CleanUp(activity.migrations().leftovers());
                 holds.add(running.hold(primitive, reason));
             }
+            // The VM is tied to its node, because it is in doubt or has used up its migration
+            // attempts.
             if (activity.migrations().decidesNode() && migration.isWaiting())
                 holds.addAll(new ColocatedHolds(running).queuedBehind(primitive, migration));
             if (isArriving(primitive))
@@ -51,8 +53,8 @@ record StandingHolds(Situation situation, RunningResources running) {
         return holds;
     }
 
-    /// Whether the VM is held because it is unclear whether its changed parameters work. A shutdown waits for the next monitor
-    /// result, but not for an operator.
+    /// Whether the VM is held because a monitor could not show that its changed parameters work. On a node that shuts down,
+    /// the VM is held only if the next monitor result will decide that: a shutdown does not wait for an operator.
     private boolean hasInconclusiveChange(Primitive vm) {
         return situation
                 .of(vm)
@@ -75,6 +77,7 @@ record StandingHolds(Situation situation, RunningResources running) {
         return isCancelled ? Optional.of(HoldReason.Plain.CANCELLED) : Optional.empty();
     }
 
+    /// Whether the resource is healthy and meant to run, and its node is not shutting down.
     private boolean mayStay(Primitive resource) {
         return running.canBeHeld(resource) && !situation.of(running.node(resource)).shuttingDown();
     }

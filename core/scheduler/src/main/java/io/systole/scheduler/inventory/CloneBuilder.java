@@ -34,13 +34,14 @@ final class CloneBuilder {
 
     /// Builds the clone with its instances. Returns empty if the clone is promotable, but none of its agents is.
     Optional<Clone> build(CloneDefinition written, @Nullable Collective parent) {
-        var definition = written.legacyMaster() ? promotable(written) : written;
+        var definition = written.legacyMaster() ? withPromotableMeta(written) : written;
         var meta = builder.meta(definition, parent);
         boolean promotable = isTrue(meta, "promotable");
         if (promotable && !anyAgent(definition.child(), AgentName::supportsPromotion))
             return Optional.empty();
 
         boolean asksForUnique = isUnique(meta, inventoryBuilder.cib().pacemaker());
+        // A clone is forced to be anonymous if one of its agents does not support unique instances.
         boolean forcedAnonymous =
                 asksForUnique
                         && anyAgent(definition.child(), agent -> !agent.supportsUniqueClones());
@@ -60,7 +61,7 @@ final class CloneBuilder {
                                 parent,
                                 meta,
                                 options,
-                                false,
+                                /* removed= */ false,
                                 copies,
                                 forcedAnonymous));
         // Even with `clone-max=0` there is one instance, which counts as removed.
@@ -68,11 +69,11 @@ final class CloneBuilder {
         return Optional.of(clone);
     }
 
-    /// Adds the next instance. Instances beyond `clone-max` exist only to hold what history reports.
+    /// Adds the next instance. Instances beyond `clone-max` count as removed, and exist only to hold what a history
+    /// reports.
     ///
-    /// A clone is forced to be anonymous if one of its agents does not support unique instances. As in Pacemaker, only the
-    /// earlier instances are then marked anonymous. So in the last instance of a cloned group, the members with other agents
-    /// still count as unique.
+    /// If the clone is forced to be anonymous, only the earlier instances are marked anonymous, as in Pacemaker. So in the
+    /// last instance of a cloned group, the members whose agents support unique instances still count as unique.
     Resource addInstance(Clone clone) {
         if (clone.isForcedAnonymous())
             for (Resource earlier : clone.children())
@@ -96,6 +97,8 @@ final class CloneBuilder {
                 && LenientParser.integer(meta.getOrDefault("clone-node-max", "1")).orElse(0) > 1;
     }
 
+    /// Reads how many instances the clone has, in total, per node and promoted. By default there is one for each node.
+    /// Anonymous instances can't be told apart on a node, so each node gets at most one.
     private Clone.Copies copies(
             String id,
             Map<String, String> meta,
@@ -121,6 +124,7 @@ final class CloneBuilder {
                 isTrue(meta, "interleave"));
     }
 
+    /// Returns the value of the first of these meta-attributes that is set. The later names are legacy ones.
     private static int number(Map<String, String> meta, int otherwise, String... names) {
         for (String name : names) {
             if (meta.containsKey(name)) return LenientParser.atLeast(meta.get(name), 0);
@@ -138,8 +142,8 @@ final class CloneBuilder {
         };
     }
 
-    /// Promotable clones used to be configured as `master`.
-    private static CloneDefinition promotable(CloneDefinition definition) {
+    /// Converts the legacy element `master` to a clone with the meta-attribute `promotable=true`.
+    private static CloneDefinition withPromotableMeta(CloneDefinition definition) {
         var blocks = new ArrayList<NameValueBlock>(definition.metaAttributes());
         var pair = new NameValue("", "promotable", "true");
         blocks.add(new NameValueBlock("", Score.INFINITY, Optional.empty(), List.of(pair)));
@@ -148,7 +152,7 @@ final class CloneBuilder {
                 blocks,
                 definition.instanceAttributes(),
                 definition.utilization(),
-                false,
+                /* legacyMaster= */ false,
                 definition.child());
     }
 }

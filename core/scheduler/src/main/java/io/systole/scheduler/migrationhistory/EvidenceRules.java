@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 /// [UncertainMigrations] applies these rules before [LocationDecision]. A *copy* is a domain of the VM on one host; during a
 /// migration both hosts have one.
 ///
+/// A conclusion gives the VM's [Place] on both hosts, and the [Gap]: the evidence that is still missing. A name in the
+/// last column is the `MigrationState` that results.
+///
 /// | finding | why the answers mislead | conclusion |
 /// |---|---|---|
 /// | `migrate_from` could not even look for the guest | on such a target every probe says "not running", and every stop succeeds | `Unseen` |
@@ -53,7 +56,8 @@ final class EvidenceRules {
     /// How long to wait for `systoled` to report the error of a failed migration.
     private static final long REPORT_SECONDS = 15;
 
-    /// One end of the migration, and what it has reported since.
+    /// One end of the migration, and what it has reported since. The answer `OPEN` means that it has not been probed yet,
+    /// and `FAILED` that the VM has failed there or its state is unknown.
     record End(Node node, NodeReachability reach, NodeReport report) {
         boolean isReachable() {
             return reach == NodeReachability.REACHABLE;
@@ -63,13 +67,15 @@ final class EvidenceRules {
             return isReachable() && report.answer() == answer;
         }
 
-        boolean mayHaveIt() {
+        boolean mayHaveGuest() {
             return says(ProbeAnswer.RUNS) || says(ProbeAnswer.FAILED);
         }
     }
 
     private final InventoryBuilder inventory;
     private final Primitive resource;
+    /// The recorded half of the migration: a departure (`migrate_to`) or an arrival (`migrate_from`). It is *denied* if the
+    /// source's agent has reported that the VM did not leave, and *answered* if the agent has exited by itself.
     private final RecordedMigration attempt;
     private final End source;
     private final End target;
@@ -112,7 +118,7 @@ final class EvidenceRules {
                 .filter(_ -> isSuspect && target.isReachable() && !target.says(ProbeAnswer.ABSENT));
     }
 
-    /// Rows 1 and 2 of the table.
+    /// Rows 1 and 2 of the table. The VM is assumed to run on the target, although that host can't confirm it.
     private Optional<MigrationConclusion> unseen() {
         boolean applies =
                 (attempt.isDeparture()
@@ -123,7 +129,7 @@ final class EvidenceRules {
                         && !source.says(ProbeAnswer.RUNS);
         if (!applies) return Optional.empty();
         List<Node> toProbe = ends().filter(it -> it.says(ProbeAnswer.OPEN)).map(End::node).toList();
-        return conclude(NOT_HERE, HERE, Gap.SIGHT_OF_TARGET, toProbe);
+        return conclude(/* atSource= */ NOT_HERE, /* atTarget= */ HERE, Gap.SIGHT_OF_TARGET, toProbe);
     }
 
     /// Whether the guest has left the source, and the entry of the failed `migrate_from` is gone. Only the count of failed
@@ -137,8 +143,11 @@ final class EvidenceRules {
                 && reports.stream().allMatch(NodeReport::hasNeverSeenIt);
     }
 
-    /// Row 3 of the table. A migration that ended long ago leaves the same entries if the VM was stopped and later probed again.
-    /// Only a repeated probe of the source shows that. The target is also probed again when the source has lost its history.
+    /// Row 3 of the table. The VM counts as being on both hosts until `migrate_from` has run.
+    ///
+    /// A migration that ended long ago leaves the same entries, if the VM was later stopped and probed again. So the rule
+    /// does not apply once the source has had a repeated probe. A repeated probe of the target proves nothing, because the
+    /// target is also probed again when the source has lost its history.
     private Optional<MigrationConclusion> arrivalDue() {
         boolean applies =
                 attempt.isDeparture()
@@ -151,13 +160,13 @@ final class EvidenceRules {
                         && !target.report().hasStopped()
                         && reports.stream().noneMatch(it -> it.answer() == ProbeAnswer.RUNS);
         if (!applies) return Optional.empty();
-        return conclude(HERE, HERE, Gap.ARRIVAL, List.of());
+        return conclude(/* atSource= */ HERE, /* atTarget= */ HERE, Gap.ARRIVAL, /* toProbe= */ List.of());
     }
 
     /// Row 4 of the table. Requests new probes of both hosts, at intervals that grow with the time since `migrate_to` ended.
     private Optional<MigrationConclusion> stillCopying() {
         boolean wasKilled = attempt.isDeparture() && attempt.hasFailed() && !attempt.isAnswered();
-        if (!wasKilled || !source.mayHaveIt() || !target.mayHaveIt()) return Optional.empty();
+        if (!wasKilled || !source.mayHaveGuest() || !target.mayHaveGuest()) return Optional.empty();
         long answered = Math.min(source.report().answeredAt(), target.report().answeredAt());
         long age = answered - attempt.entry().end();
         if (!transfer.outlivesAgent() && age >= MAX_SETTLING_TIME.toSeconds())
@@ -169,8 +178,8 @@ final class EvidenceRules {
         if (!isDue && answered <= inventory.now().plus(Duration.ofDays(1)).getEpochSecond())
             inventory.changes().at(Instant.ofEpochSecond(answered + pause));
         return conclude(
-                HERE,
-                NOT_HERE,
+                /* atSource= */ HERE,
+                /* atTarget= */ NOT_HERE,
                 Gap.END_OF_COPY,
                 isDue ? ends().map(End::node).toList() : List.of());
     }
@@ -181,10 +190,10 @@ final class EvidenceRules {
                 || source.report().answer() == ProbeAnswer.ABSENT
                 || suspectCopy().isEmpty()) return Optional.empty();
         return conclude(
-                source.reach() == NodeReachability.LOST ? HERE : NOT_HERE,
-                LEFTOVER,
+                /* atSource= */ source.reach() == NodeReachability.LOST ? HERE : NOT_HERE,
+                /* atTarget= */ LEFTOVER,
                 Gap.NONE,
-                List.of());
+                /* toProbe= */ List.of());
     }
 
     /// Row 6 of the table. There is no restart if libvirt's error shows that nothing was copied.
@@ -193,14 +202,14 @@ final class EvidenceRules {
                 isPostCopy()
                         && attempt.isDeparture()
                         && attempt.hasFailed()
-                        && source.mayHaveIt()
+                        && source.mayHaveGuest()
                         && !target.says(ProbeAnswer.OPEN);
         if (!applies) return Optional.empty();
-        if (attempt.isDenied() && !target.mayHaveIt()) {
+        if (attempt.isDenied() && !target.mayHaveGuest()) {
             if (EarlyFailure.isReported(attempt.entry())) return Optional.empty();
-            if (awaitsReport()) return conclude(HERE, NOT_HERE, Gap.ANSWER, List.of());
+            if (awaitsReport()) return conclude(/* atSource= */ HERE, /* atTarget= */ NOT_HERE, Gap.ANSWER, /* toProbe= */ List.of());
         }
-        return conclude(HERE, target.mayHaveIt() ? LEFTOVER : NOT_HERE, Gap.NONE, List.of())
+        return conclude(/* atSource= */ HERE, /* atTarget= */ target.mayHaveGuest() ? LEFTOVER : NOT_HERE, Gap.NONE, /* toProbe= */ List.of())
                 .map(MigrationConclusion::damaged);
     }
 
@@ -218,7 +227,8 @@ final class EvidenceRules {
         return awaits;
     }
 
-    /// If `migrate_to` has returned "not running", the guest had left before this attempt, so nothing was half copied.
+    /// Whether a post-copy migration may have stopped halfway. If `migrate_to` has returned "not running", the guest had
+    /// left before this attempt, so nothing was half copied.
     private boolean mayHaveBrokenPostCopy() {
         return attempt.isDeparture()
                 && isPostCopy()
@@ -246,8 +256,8 @@ final class EvidenceRules {
                         gap,
                         toProbe,
                         Optional.of(ends),
-                        Optional.empty(),
-                        Optional.empty(),
-                        false));
+                        /* unconfirmed= */ Optional.empty(),
+                        /* suspectCopy= */ Optional.empty(),
+                        /* isDamaged= */ false));
     }
 }

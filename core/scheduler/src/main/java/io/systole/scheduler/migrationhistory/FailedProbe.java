@@ -69,6 +69,7 @@ public final class FailedProbe {
         };
     }
 
+    /// Whether the entry is a probe or a stop that shows the resource neither running nor absent.
     private static boolean isFailedProbeOrStop(Optional<HistoryEntry> latest) {
         return latest.filter(entry ->
                         entry.task().equals(Task.MONITOR) || entry.task().equals(Task.STOP))

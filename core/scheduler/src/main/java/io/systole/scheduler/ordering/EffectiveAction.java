@@ -27,7 +27,9 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
     /// Computes these properties. As a side effect, marks the action of a group, clone or bundle as required or unrunnable, if
     /// that follows for certain from its children.
     static final class Calculator {
-        /// @param revision the revision of the draft when `effective` was computed
+        /// A cached result.
+        ///
+        /// @param revision the draft's count of changes to its actions when `effective` was computed
         private record Computed(int revision, EffectiveAction effective) {}
 
         private final PlanDraft draft;
@@ -79,6 +81,7 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
         /// actions of all members are. A member may lack a stop or demotion, because it may be down already, but no other
         /// action.
         private EffectiveAction ofGroup(Action action, Group group, Optional<Node> node) {
+            // `atomic()` maps a completion to its task, such as "running" to "start".
             TaskName task = action.task().atomic();
             boolean isCompletion = !task.equals(action.task());
             boolean mayBeMissing = task.equals(Task.STOP) || task.equals(Task.DEMOTE);
@@ -99,7 +102,7 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
                     action.setRunnable(false);
                 }
             }
-            return new EffectiveAction(required, runnable, false);
+            return new EffectiveAction(required, runnable, /* migratable= */ false);
         }
 
         /// The action of a clone or bundle is required if that of any instance is, and runnable if that of any instance
@@ -124,10 +127,10 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
                 runnable |= effective.runnable;
             }
             if (!runnable && node.isEmpty()) action.setRunnable(false);
-            return new EffectiveAction(required, runnable, false);
+            return new EffectiveAction(required, runnable, /* migratable= */ false);
         }
 
-        /// Only these tasks exist for a collective and for its instances.
+        /// Whether a collective and its instances both have this task, so that the one can be derived from the others.
         private static boolean isMilestone(TaskName task) {
             return switch (task.atomic()) {
                 case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.NOTIFY, Task.MONITOR ->
@@ -143,7 +146,8 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
         }
     }
 
-    /// Returns the task of an action or, for a notification, the task that it announces.
+    /// Returns the task of an action or, for a notification, the task that it announces: `start` for the key
+    /// `db_pre_notify_start_0`.
     static TaskName taskOf(Action action) {
         int at = action.key().lastIndexOf("_notify_");
         if (at < 0) return action.task();

@@ -29,8 +29,8 @@ final class InterleavedOrders {
         this.assignment = assignment;
     }
 
-    /// Whether the order between these actions is interleaved. The dependant's `interleave` decides. The dependant owns
-    /// `then` when resources come up, but `first` when they go down.
+    /// Whether the order between these actions is interleaved. The `interleave` of the dependant decides. That is the
+    /// resource of `then` when resources come up, but that of `first` when they go down, because a dependant stops first.
     static boolean applies(Action first, Action then) {
         Resource firstResource = first.resource().orElse(null);
         Resource thenResource = then.resource().orElse(null);
@@ -58,6 +58,8 @@ final class InterleavedOrders {
         for (Resource instance : instances(then.resource().orElseThrow())) {
             var partner = findPartner(first.resource().orElseThrow(), instance, current);
             if (partner.isEmpty()) {
+                // These two flags make an order mandatory, so the instance can't run without a
+                // partner.
                 boolean needed = flag == OrderFlag.GATE || flag == OrderFlag.PULLS_THEN;
                 if (!current && needed) changed |= withhold(instance);
                 continue;
@@ -71,22 +73,23 @@ final class InterleavedOrders {
         return changed;
     }
 
-    /// Returns the partner's action that is waited for. In a bundle that is the stop of the container, but any other task of the
-    /// resource inside.
+    /// Returns the partner's action that is waited for. In a bundle a stop is the container's action, and any other task is
+    /// that of the resource inside.
     private Optional<Action> earlierAction(Resource partner, TaskName task) {
         TaskName atomic = task.atomic();
         Resource actor = atomic.equals(Task.STOP) ? partner : inside(partner);
         return draft.newest(actor, actor instanceof Primitive ? atomic : task);
     }
 
-    /// Returns the instance's action that waits. In a bundle that is a promotion or demotion of the resource inside, but any
-    /// other task of the container.
+    /// Returns the instance's action that waits. In a bundle a promotion or demotion is the action of the resource inside,
+    /// and any other task is the container's.
     private Optional<Action> laterAction(Resource instance, TaskName task) {
         TaskName atomic = task.atomic();
         boolean concernsRole = atomic.equals(Task.PROMOTE) || atomic.equals(Task.DEMOTE);
         return draft.newest(concernsRole ? inside(instance) : instance, task);
     }
 
+    /// Returns the resource inside a bundle's container; any other instance is returned as it is.
     private static Resource inside(Resource instance) {
         if (!(instance.parent().orElse(null) instanceof Bundle bundle)) return instance;
         for (Bundle.Replica replica : bundle.replicas()) {
@@ -96,7 +99,10 @@ final class InterleavedOrders {
         return instance;
     }
 
-    /// Keeps an instance from running, because the partner it needs is missing.
+    /// Keeps an instance from running, because the partner it needs is missing: it loses its node, and its actions are
+    /// adjusted.
+    ///
+    /// @return whether any part of the instance still had a node
     private boolean withhold(Resource instance) {
         var placed = instance.primitives().stream().filter(it -> targetOf(it).isPresent()).toList();
         for (Primitive primitive : placed) {

@@ -9,11 +9,12 @@ import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.situation.Situation;
 
-/// Applies one [OrderFlag] to one pair of actions, which may make either of them required, unrunnable or not migratable.
-/// [OrderFlagRules] decides which pairs it is applied to.
+/// Applies one [OrderFlag] to one pair of actions, which may make either of them required, unrunnable or not migratable. An
+/// action is *migratable* if it may be part of a live migration. [OrderFlagRules] decides which pairs a flag is applied to.
 ///
-/// `first` is the earlier action, and `then` the later one. Each rule is described at its flag. The flags without a rule
-/// here only decide whether an action waits for another one, or are applied by the callers.
+/// `first` is the earlier action, and `then` the later one. The rules mirror Pacemaker's, except that holds protect
+/// resources. The flags without a rule here only decide whether an action waits for another one, or are applied by the
+/// callers.
 final class PairRules {
     private final Situation situation;
     private final Assignment assignment;
@@ -26,17 +27,20 @@ final class PairRules {
     /// @param seen the properties of `first`, seen from the node of `then`
     void apply(OrderFlag flag, Action first, Action then, EffectiveAction seen) {
         switch (flag) {
+            // A required `first` makes `then` required, unless `first` only migrates.
             case PULLS_THEN -> {
                 if (then.isOptional() && seen.required() && !first.isMigratable())
                     require(then, first);
             }
             case RESTART_PAIR -> restartPair(first, then);
+            // If `then` is required and is no migration, `first` can't be a migration either.
             case PULLS_FIRST -> {
                 boolean forbidsLiveMove =
                         then.isRequired() && first.isMigratable() && !then.isMigratable();
                 if (first.resource().isPresent() && forbidsLiveMove) forbidLiveMove(first, then);
             }
             case PULLS_PROMOTED -> pullsPromoted(first, then);
+            // If `first` can't run, `then` can't either.
             case GATE -> {
                 if (then.isRunnable() && !seen.runnable() && !isProtectedByHold(then, first)) {
                     block(then, first);
@@ -44,6 +48,7 @@ final class PairRules {
                 }
             }
             case MIGRATION_CHAIN -> migrationChain(first, then);
+            // If `first` can't run, `then` becomes a real action instead of a part of a migration.
             case FALLBACK_REAL -> {
                 if (!first.isRunnable()) {
                     if (then.isMigratable()) forbidLiveMove(then, first);

@@ -18,8 +18,8 @@ import io.systole.scheduler.precedence.ProbesBeforeStops;
 import io.systole.scheduler.precedence.RestartsAfterBoot;
 import java.util.List;
 
-/// Settles the draft plan after all stages have added their actions: turns orders into relations, and derives from the relations
-/// which actions are required and which can run.
+/// Completes the draft plan after all stages have added their actions and orders. It turns each order into [Relation]s,
+/// which link two concrete actions, and derives from the relations which actions are required and which can run.
 public final class PlanSettler {
     private PlanSettler() {}
 
@@ -42,15 +42,20 @@ public final class PlanSettler {
         // All relations of the orders exist now. Derive which actions are required and runnable.
         var blocking = new ColocationBlocking(planning);
         var propagation = new RequirementPropagation(draft, situation, assignment, blocking);
+        // A start or promotion that can't run also blocks those of the resources that must run with
+        // it.
         for (Action action : List.copyOf(draft.actions()).reversed())
             blocking.spread(action, propagation);
 
         new ProbeOrders(draft, situation, assignment, relations).add(orders);
+        // A single run, as under `pacemaker`, may miss resources that depend on one member of a
+        // group.
         if (policy.has(Behavior.RESOLVE_STUCK_ACTIONS)) propagation.runUntilSettled();
         else propagation.run();
+        // If restarts of dependants are added, their effects must be propagated too.
         if (policy.has(Behavior.RESTART_AFTER_BOOT) && new RestartsAfterBoot(planning, needs).add())
             propagation.runUntilSettled();
-        // At last, break the cycles in which actions would wait for each other.
+        // Finally, break the cycles in which actions would wait for each other.
         var inputs = ActionSelection.inputs(situation, assignment);
         new EvacuationLoops(draft, situation, assignment, inputs).disable();
         if (policy.has(Behavior.RESOLVE_STUCK_ACTIONS))
@@ -67,7 +72,8 @@ public final class PlanSettler {
                     relation.disable();
     }
 
-    /// Whether a migration waits for capacity that is freed only after this same migration.
+    /// Whether a migration waits for capacity that is freed only after this same migration. Orders that wait for capacity
+    /// have only the flag `SAME_NODE_OR_TARGET`.
     private static boolean awaitsOwnCapacity(Relation relation, Action then, ActionInputs inputs) {
         return relation.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET)
                 && then.is(Task.MIGRATE_TO)
@@ -76,7 +82,7 @@ public final class PlanSettler {
     }
 
     /// Whether a constraint orders an action of a VM after an action on that VM's own guest node. Only the scheduler may
-    /// order these two.
+    /// order these two, and it marks its orders as `CLUSTER_MADE`.
     private static boolean contradictsGuest(Relation relation, Action then) {
         if (relation.has(OrderFlag.CLUSTER_MADE) || relation.other().resource().isEmpty())
             return false;

@@ -14,13 +14,14 @@ import java.util.List;
 ///
 /// - A probe on a remote node may wait for the node's connection. Actions that must precede the connection's start don't wait for
 ///   that probe.
-/// - An order with [OrderFlag#YIELDS] is dropped.
+/// - An order with [OrderFlag#YIELDS], which marks it as dispensable, is dropped.
 /// - A resource can't migrate live if it must leave before its dependency stops, but needs that same dependency started again on
 ///   its target.
 record SelfWaitingActions(
         PlanDraft draft, ActionInputs inputs, RequirementPropagation propagation) {
     void resolve() {
-        // Few actions have such orders, and some wait for thousands of others.
+        // Searching for cycles is costly, because some actions wait for thousands of others. So
+        // only the few actions that have one of these orders are examined.
         var suspects = new HashSet<Action>();
         for (Action then : draft.actions())
             for (Relation relation : then.before())
@@ -58,8 +59,9 @@ record SelfWaitingActions(
         propagation.updateAfter(stop);
     }
 
-    private static boolean isBehindConnection(Action probe) {
-        return probe.node().filter(Node::isPacemakerRemote).isPresent();
+    /// Whether the action runs on a remote or guest node, and so needs that node's connection.
+    private static boolean isBehindConnection(Action action) {
+        return action.node().filter(Node::isPacemakerRemote).isPresent();
     }
 
     /// Whether the relation will certainly stay. A wait for capacity, or for a resource that must not share the node, may still

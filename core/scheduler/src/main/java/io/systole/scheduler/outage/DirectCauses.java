@@ -82,6 +82,7 @@ final class DirectCauses {
         if (!situation.of(resource).isActive()) return InterruptionCause.DEPENDENCY_DOWN;
         if (!displacing(resource).isEmpty()) return InterruptionCause.DISPLACED;
         if (assignment.node(resource).isEmpty()) return InterruptionCause.NO_PLACE;
+        // The resource is interrupted although it keeps its node, or it moves by stop and start.
         return plan.moves().get(resource.index()) instanceof MoveKind.None
                 ? InterruptionCause.REARRANGED
                 : InterruptionCause.RELOCATED;
@@ -89,6 +90,7 @@ final class DirectCauses {
 
     /// Returns the resources that a [DirectedMove] sends to the node that `resource` loses. If `resource` gets another node, only
     /// resources of a higher priority count, because only a higher priority is consent to a restart.
+    /// A resource that already runs there without a failure displaces nothing.
     List<Primitive> displacing(Primitive resource) {
         var home = situation.currentNode(resource).filter(it -> assignment.of(it).isUsable());
         if (home.isEmpty() || home.equals(assignment.node(resource))) return List.of();

@@ -59,8 +59,9 @@ public record PlanFaults(
                 || stuck > other.stuck;
     }
 
+    /// Returns these faults without `stranded`, for a comparison in which a shutdown may be delayed.
     PlanFaults withoutStranded() {
-        return new PlanFaults(breaches, 0, undrained, overfilled, misplaced, conflicts, stuck);
+        return new PlanFaults(breaches, /* stranded= */ 0, undrained, overfilled, misplaced, conflicts, stuck);
     }
 
     /// Counts the resources that run on the selected nodes, and that the plan does not stop there.

@@ -15,18 +15,17 @@ import io.systole.scheduler.transfer.TransferMode;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds the nodes to which a VM may have migrated without any history showing it. [Probes] probes them, only under the
-/// `continuity` policy.
+/// Finds the nodes to which a VM may have migrated without any history showing it. [Probes] probes them before the VM is
+/// started or recovered, so that it does not run twice. This applies only under the `continuity` policy.
 ///
-/// A host can lose its history while a VM migrates away from it. Then the VM seems to run nowhere, and the target still reports
-/// that it was stopped there long ago.
+/// A host can lose its history while a VM migrates away from it. Then the VM seems to run nowhere, and the target still
+/// reports that it was stopped there long ago. So these nodes are probed:
 ///
-/// Before such a VM is started or recovered, it is probed on each possible target. Example: node1 has only monitor results for
-/// the VM, so its earlier history may be lost. Then each node whose last result for the VM is older than those of node1 is
-/// probed. If a host has no history of the VM at all, all nodes are probed.
-///
-/// If the VM's migrations can continue after their agent was killed, every host is treated like node1. A node on which a
-/// [HiddenOperation] may be starting the VM is probed, too.
+/// - Each node whose last result for the VM is older than that of a host which the VM may have left unnoticed. That is a
+///   host with only monitor results for the VM, because its earlier history may be lost. If the VM's migrations can
+///   continue after their agent was killed, it is any host.
+/// - All nodes, if the VM seems stopped and some host has no history of it at all.
+/// - A node on which a start may still be running, although a rewrite has erased its record ([HiddenOperation]).
 final class UnseenArrivals {
     private final Situation situation;
     private final Assignment assignment;
@@ -38,10 +37,10 @@ final class UnseenArrivals {
 
     /// Returns the nodes to probe before the resource is started.
     List<Node> nodesToProbe(Primitive resource) {
-        boolean isConcerned =
+        boolean isAboutToStart =
                 (seemsStopped(resource) || seemsFailed(resource))
                         && assignment.node(resource).isPresent();
-        if (!isConcerned) return List.of();
+        if (!isAboutToStart) return List.of();
         List<OperationHistory> known = situation.histories(resource);
         // A node's result is stale if the VM may have arrived after it. If the VM seems stopped and
         // some host has no history at all, all results are stale.

@@ -26,8 +26,8 @@ public final class PromotionScores {
         this.placements = placements;
     }
 
-    /// Adds the promotion scores to the instances' node scores before placement, so that instances prefer nodes with a high
-    /// promotion score.
+    /// Adds the positive promotion scores to the instances' node scores before placement, so that instances prefer nodes
+    /// with a high promotion score. An instance's priority is raised to its best score, so that it is placed earlier.
     public void addTo(Clone clone, PromotionBuilder builder) {
         for (Resource instance : clone.children()) {
             NodeScores scores = builder.scores(instance);
@@ -35,7 +35,7 @@ public final class PromotionScores {
                 if (!builder.isUsable(node)) continue;
                 Score score = of(instance, node).orElse(Score.ZERO);
                 if (score.points() <= 0) continue;
-                scores.add(node, score, Cause.PROMOTION, "");
+                scores.add(node, score, Cause.PROMOTION, /* detail= */ "");
                 if (score.points() > builder.priority(instance))
                     builder.changePriority(instance, score.points());
             }
@@ -71,9 +71,11 @@ public final class PromotionScores {
         return text.map(value -> Score.parse(value).orElse(Score.ZERO));
     }
 
-    /// Whether the node's attribute is about this instance, and not another one of the clone. Anonymous instances share
-    /// the attribute: it belongs to the instance that is active on the node or, if there is none, to any. An instance that
-    /// is known nowhere yet takes the attribute of any node.
+    /// Whether the node's attribute is about this instance, and not about another one of the clone. An instance is *known*
+    /// on a node that has a result for it.
+    ///
+    /// Anonymous instances share the attribute: it belongs to the instance that is active on the node or, if none is active
+    /// but one is known there, to all of them. An instance that is known nowhere yet takes the attribute of any node.
     private boolean isAbout(Primitive primitive, Node node) {
         var activity = situation.of(primitive);
         if (!primitive.isUnique()) {

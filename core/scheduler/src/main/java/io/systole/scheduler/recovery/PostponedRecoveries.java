@@ -36,13 +36,15 @@ public final class PostponedRecoveries {
             Predicate<Primitive> isRedefined) {
         var needs = new Needs(constraints);
         var running = new RunningResources(situation, constraints);
+        // A resource restarts if it is redefined, or is active twice without a failure or a
+        // migration that explains it.
         Predicate<Primitive> restarts =
                 isRedefined.or(it ->
                         situation.of(it).active().size() > 1
                                 && !situation.of(it).failed()
                                 && situation.of(it).halfDone().isEmpty());
         var postponed = new LinkedHashSet<PlannedAction>();
-        // The dependant's migration is half done.
+        // The first two cases: `resumed` means that the dependant's `migrate_to` is already done.
         for (PlannedAction action : plan.chosen())
             if (action.is(Task.STOP)
                     && action.resource().orElse(null) instanceof Primitive dependant
@@ -51,7 +53,8 @@ public final class PostponedRecoveries {
                 for (PlannedAction other : plan.chosen())
                     if (disturbsArrival(other, dependant, move.to(), needs, restarts))
                         postponed.add(other);
-        // The dependant can't be stopped. A dependency without quorum or its ticket stops anyway.
+        // The third case. Only a dependency on a node where the dependant may run waits. A
+        // dependency that lacks quorum or its ticket must stop anyway.
         for (PlannedAction action : plan.actions())
             if (action.resource().orElse(null) instanceof Primitive dependant
                     && showsThatDependantCannotStop(action, dependant, plan, situation))
@@ -70,13 +73,13 @@ public final class PostponedRecoveries {
     private static boolean showsThatDependantCannotStop(
             PlannedAction action, Primitive dependant, ActionPlan plan, Situation situation) {
         var activity = situation.of(dependant);
-        boolean stays =
+        boolean cannotStop =
                 action.is(Task.STOP)
                         ? action.isRequired() && !plan.isRunnable(action)
                         : action.is(Task.MONITOR)
                                 && action.intervalMillis() == 0
                                 && activity.isLocationUncertain();
-        return stays
+        return cannotStop
                 && activity.managed()
                 && !activity.blocked()
                 && action.node().filter(node -> situation.of(node).isClean()).isPresent();
@@ -87,7 +90,8 @@ public final class PostponedRecoveries {
                 && situation.of(dependant).migration().possibleNodes().contains(node);
     }
 
-    /// Whether the action stops or demotes a resource that `dependant` needs by an ordering.
+    /// Whether the action stops or demotes a resource that `dependant` needs by an ordering. A demotion counts only if the
+    /// dependant needs the promoted role. What the dependant needs only while it is promoted itself does not count.
     private static boolean takesDownDependency(
             PlannedAction action, Primitive dependant, Needs needs) {
         return takesDown(action)

@@ -54,12 +54,14 @@ public final class UrgentActions {
     /// Adds the recoveries, including those that are left out only until a half-done migration has ended.
     private void addRecoveries(ActionPlan possible) {
         Set<PlannedAction> recoveries = Recoveries.find(paths, situation);
+        // `find` leaves out a failed clone instance while another instance is up. Its recovery is
+        // urgent work too, but does not justify postponing a migration.
         for (PlannedAction action : paths.chosen(Recoveries::bringsUp))
             if (situation.of(action.primitive().orElseThrow()).failed() && recoveries.add(action))
                 ofSpareInstances.add(action);
         if (recoveries.isEmpty()) return;
         var chosen = new HashSet<>(possible.chosen());
-        boolean isAnyUnderWay =
+        boolean isAnyMigrationHalfDone =
                 possible.chosen().stream()
                         .anyMatch(it ->
                                 it.is(Task.MIGRATE_FROM)
@@ -70,16 +72,18 @@ public final class UrgentActions {
                                                 .isPresent());
         for (PlannedAction action : recoveries) {
             Primitive resource = action.primitive().orElseThrow();
-            if (chosen.contains(action) || (isAnyUnderWay && situation.of(resource).failed()))
+            if (chosen.contains(action) || (isAnyMigrationHalfDone && situation.of(resource).failed()))
                 works.put(action, new UrgentWork.Recovery(resource.baseId()));
         }
     }
 
+    /// Returns the work if the monitor repeats a failed one, or is a probe that searches for a VM in doubt.
     private Optional<UrgentWork> urgentMonitor(PlannedAction monitor) {
         Primitive resource = monitor.primitive().orElse(null);
         if (resource == null || resource.isFenceDevice()) return Optional.empty();
         String code = monitor.meta().get(MonitorRetry.META);
-        // The question is the number of the repetition, and 0 once the monitor has answered.
+        // `question()` numbers the repetitions of a failed monitor from 1. It is 0 once a
+        // repetition has answered.
         if (code != null && MonitorRetry.of(Integer.parseInt(code)).question() > 0)
             return Optional.of(new UrgentWork.RepeatedMonitor(resource.baseId()));
         return monitor.intervalMillis() == 0

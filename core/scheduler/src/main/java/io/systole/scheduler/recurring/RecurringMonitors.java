@@ -27,6 +27,10 @@ import java.util.Set;
 
 /// Plans the recurring monitors and other recurring operations of a primitive: starts those for its next role and node, and
 /// cancels those for other roles.
+///
+/// In the orders, `side` names one of the two actions. With the flag `GATE` the later action can't run if the earlier one
+/// can't. With `PULLS_THEN` it is required if the earlier one is, so that a monitor is started again after each start or
+/// reload.
 public final class RecurringMonitors {
     private static final Set<Task> NEVER_RECURRING =
             EnumSet.of(
@@ -61,8 +65,8 @@ public final class RecurringMonitors {
         for (OperationDefinition operation : wanted(resource)) {
             Role role = operation.attribute("role").map(Role::parse).orElse(Role.UNKNOWN);
             if (start.isPresent() && role != Role.STOPPED)
-                whileActive(resource, operation, role, start.get());
-            if (role == Role.STOPPED) whileStopped(resource, operation);
+                planWhileActive(resource, operation, role, start.get());
+            if (role == Role.STOPPED) planWhileStopped(resource, operation);
         }
     }
 
@@ -125,23 +129,24 @@ public final class RecurringMonitors {
 
     /// Starts the operation on the resource's node if it is meant for the next role, and otherwise cancels it there. An
     /// operation without a role is meant for all roles but the promoted one.
-    private void whileActive(
+    private void planWhileActive(
             Primitive resource, OperationDefinition operation, Role role, Action start) {
         Node node = assignment.node(resource).orElseThrow();
         Role nextRole = nextRole(resource);
         var existing = existingAction(resource, operation, node);
         // An operation that is already active keeps running, unless the resource restarts.
-        boolean exists =
+        boolean isAlreadyActive =
                 start.isOptional() && existing.isPresent() && !existing.get().isRescheduled();
         boolean matches = role == Role.UNKNOWN ? nextRole != Role.PROMOTED : nextRole == role;
         if (!matches) {
-            if (exists && !isOnlyFailure(resource, operation, node))
+            if (isAlreadyActive && !isOnlyFailure(resource, operation, node))
                 cancelForRole(resource, operation, node, nextRole);
             return;
         }
-        Action monitor = obtain(resource, operation, node, exists);
+        Action monitor = obtain(resource, operation, node, isAlreadyActive);
         var condition = assignment.of(node);
         if (!start.isRunnable() || !condition.isClean()) monitor.setRunnable(false);
+        // `op_target_rc` is the exit code that the controller expects.
         if (nextRole == Role.PROMOTED)
             monitor.setMeta("op_target_rc", Integer.toString(ExitCode.PROMOTED));
         if (!assignment.isManaged(resource)) return;
@@ -163,8 +168,9 @@ public final class RecurringMonitors {
         return known.isEmpty() ? Optional.empty() : Optional.of(known.getFirst());
     }
 
-    /// Whether the last failure is all that the history has of this operation. A cancellation does not delete that entry, so
-    /// every plan would cancel the operation again.
+    /// Whether the resource is unmanaged, and the last failure is all that its history has of this operation. A
+    /// cancellation does not delete that entry, so every plan would cancel the operation again. Always false under the
+    /// policy `pacemaker`.
     private boolean isOnlyFailure(Primitive resource, OperationDefinition operation, Node node) {
         return situation.inventory().policy().has(Behavior.RETRY_FAILED_MONITOR)
                 && !assignment.isManaged(resource)
@@ -191,7 +197,7 @@ public final class RecurringMonitors {
 
     /// Plans an operation with `role=Stopped`, which checks that the resource stays stopped. It runs on all nodes but the
     /// assigned one. As in Pacemaker, anonymous clone instances have none.
-    private void whileStopped(Primitive resource, OperationDefinition operation) {
+    private void planWhileStopped(Primitive resource, OperationDefinition operation) {
         if (!resource.isUnique()) return;
         Interval interval = operation.interval();
         Optional<Node> assigned = assignment.node(resource);
@@ -210,16 +216,18 @@ public final class RecurringMonitors {
         }
     }
 
+    /// Returns the operation's action, and creates it if necessary. It is required unless the operation is already active.
     private Action obtain(
-            Primitive resource, OperationDefinition operation, Node node, boolean exists) {
-        var need = exists ? Necessity.OPTIONAL : Necessity.REQUIRED;
+            Primitive resource, OperationDefinition operation, Node node, boolean isAlreadyActive) {
+        var need = isAlreadyActive ? Necessity.OPTIONAL : Necessity.REQUIRED;
         return draft.obtain(
                 resource, operation.task(), operation.interval(), Optional.of(node), need);
     }
 
+    /// Plans a monitor that expects the resource to be stopped on the node. It follows the probe and the stop there.
     private void monitorAbsence(
-            Primitive resource, OperationDefinition operation, Node node, boolean exists) {
-        Action monitor = obtain(resource, operation, node, exists);
+            Primitive resource, OperationDefinition operation, Node node, boolean isAlreadyActive) {
+        Action monitor = obtain(resource, operation, node, isAlreadyActive);
         monitor.setMeta("op_target_rc", Integer.toString(ExitCode.NOT_RUNNING));
         boolean managed = assignment.isManaged(resource);
         if (managed) {

@@ -31,6 +31,7 @@ final class ActivityRecorder {
         if (resource instanceof Primitive primitive)
             notePrimitive(primitive, activity, node, failed);
 
+        // As in Pacemaker, `multiple-active` does not apply to an unmanaged resource.
         if (!activity.managed) {
             builder.scoreChanges.add(
                     new ScoreChange.Add(resource, node.node, Score.INFINITY, "unmanaged"));
@@ -43,7 +44,7 @@ final class ActivityRecorder {
         }
         if (resource instanceof Primitive && isMultiplyActive(activity))
             applyMultipleActive(activity);
-        resource.parent().ifPresent(parent -> add(parent, node, false));
+        resource.parent().ifPresent(parent -> add(parent, node, /* failed= */ false));
     }
 
     /// Records the resource as not active on the node, and likewise each ancestor that has no other child there.
@@ -103,6 +104,7 @@ final class ActivityRecorder {
                             for (Resource child : parent.children()) builder.of(child).block();
                         });
             }
+            // These take effect later, when the stops are planned.
             case STOP_UNEXPECTED, STOP_START -> {}
         }
     }

@@ -23,22 +23,25 @@ record Evacuations(SituationBuilder builder) {
     ///
     /// @param failedAt when the failure happened, in epoch seconds, or −1
     FencingDemand demand(NodeConditionBuilder node, FencingReason.Failed reason, long failedAt) {
-        var fencedAtOnce = new FencingDemand(reason, false);
+        var fencedAtOnce = new FencingDemand(reason, /* considerPriorityDelay= */ false);
         if (!builder.inventoryBuilder.policy().has(Behavior.EVACUATE_BEFORE_FENCING))
             return fencedAtOnce;
         Duration limit = builder.inventoryBuilder.options().evacuateBeforeFencing();
         boolean alive = node.node.isClusterNode() && node.online && !node.pending && !node.isLost();
         if (!alive || limit.isZero()) return fencedAtOnce;
+        // Under SBD without a disk, the watchdog resets the node within seconds.
         if (builder.inventoryBuilder.options().sbd() == Sbd.WATCHDOG_ONLY)
             return new FencingDemand(
-                    new FencingReason.FailedUnderWatchdog(reason.resource()), false);
+                    new FencingReason.FailedUnderWatchdog(reason.resource()), /* considerPriorityDelay= */ false);
         Instant now = builder.inventoryBuilder.now();
         Instant until = evacuationStart(node.node, failedAt).orElse(now).plus(limit);
         if (!now.isBefore(until)) return fencedAtOnce;
+        // Ask for a new plan at the deadline.
         builder.inventoryBuilder.changes().at(until);
-        return new FencingDemand(reason, false, Optional.of(until));
+        return new FencingDemand(reason, /* considerPriorityDelay= */ false, Optional.of(until));
     }
 
+    /// Returns when the time for the evacuation began; empty if no migration has left the node since the failure.
     private Optional<Instant> evacuationStart(Node node, long failedAt) {
         if (failedAt < 0) return Optional.empty();
         return builder.inventoryBuilder.cib().status().nodes().stream()

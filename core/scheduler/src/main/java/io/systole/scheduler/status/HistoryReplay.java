@@ -36,6 +36,7 @@ final class HistoryReplay {
     /// Collects the entries of recurring operations that must be scheduled again, although they are recorded as started.
     private final Set<HistoryEntry> rescheduled;
 
+    /// The most severe `on-fail` of the failures that still count.
     private OnFail strategy = OnFail.IGNORE;
     private @Nullable HistoryEntry lastFailure;
 
@@ -65,9 +66,11 @@ final class HistoryReplay {
         return lastFailure == null ? -1 : lastFailure.lastChange();
     }
 
+    /// Applies the next entry to the state of the resource.
     void read(HistoryEntry entry) {
         if (!isUsable(entry)) return;
         boolean expired = expiry.hasExpired(resource, node, entry);
+        // The entry belongs to an uncertain migration, whose outcome the probes decide.
         if (migrations.evaluates(resource, node.node, entry)) {
             noteWithoutEvaluation(entry);
             return;
@@ -80,6 +83,7 @@ final class HistoryReplay {
             rescheduled.add(entry);
             return;
         }
+        // The monitor after a migration shows that the resource is here, even if its check fails.
         if (ArrivalMonitor.isResult(entry) && isOnlyReported(entry)) {
             if (!expired) noteWithoutEvaluation(entry);
             // The monitor may have replaced the only entry that showed the resource here.
@@ -91,19 +95,20 @@ final class HistoryReplay {
         // It counts as "not running", and bans the resource from the node.
         boolean masked = OperationResult.isMaskedProbe(entry) && !resource.isBundled();
         var result = OperationResult.of(entry, expired, activity.managed, masked);
-        note(entry, result, expired);
+        applyObservation(entry, result, expired);
         if (expired && discardExpired(entry, result, masked)) return;
         if (masked) {
-            update(entry, entry.expectedExitCode(), true);
-            builder.recordFailure(resource, node, entry, true);
+            update(entry, entry.expectedExitCode(), /* masked= */ true);
+            builder.recordFailure(resource, node, entry, /* masked= */ true);
             builder.banOwner(resource, node.node, "not installed there");
             return;
         }
         evaluate(entry, result);
     }
 
-    /// A [ChangeMonitor] has replaced the start of a healthy resource in the history. Its result concerns only the new
-    /// parameters.
+    /// Applies the result of a [ChangeMonitor], which tests changed parameters on a healthy resource. Its entry has
+    /// replaced that of the start. The result concerns only the new parameters, so the resource counts as running even if
+    /// the monitor has failed.
     private void noteChangeMonitor(HistoryEntry entry) {
         activity.role =
                 entry.expectedExitCode() == ExitCode.PROMOTED
@@ -129,7 +134,7 @@ final class HistoryReplay {
         boolean left = entry.task().equals(Task.MIGRATE_TO) && entry.exitCode() == ExitCode.OK;
         if (left || entry.task().equals(Task.MIGRATE_FROM)) forgetFailure();
         boolean failed = !entry.isPending() && entry.exitCode() != ExitCode.OK;
-        if (failed) builder.recordFailure(resource, node, entry, false);
+        if (failed) builder.recordFailure(resource, node, entry, /* masked= */ false);
     }
 
     /// Whether the entry of an [ArrivalMonitor] must not cause a recovery: it is pending, or `on-migration-check-fail` is
@@ -140,6 +145,7 @@ final class HistoryReplay {
                 && ArrivalMonitor.answerOf(resource) == ArrivalMonitor.Answer.ALERT;
     }
 
+    /// Whether the entry is valid, was not cancelled, and is of an operation that shows or changes the resource's state.
     private static boolean isUsable(HistoryEntry entry) {
         if (entry.id().isEmpty()) return false;
         boolean relevant =
@@ -153,11 +159,12 @@ final class HistoryReplay {
                 && entry.exitCode() <= 255;
     }
 
-    /// Records what the result shows regardless of the operation's purpose.
-    private void note(HistoryEntry entry, OperationResult result, boolean expired) {
+    /// Applies what the exit code shows, whatever the operation was: the resource is degraded, promoted or stopped, or the
+    /// agent can't run the operation on this node (`denied`).
+    private void applyObservation(HistoryEntry entry, OperationResult result, boolean expired) {
         boolean leaving = node.shuttingDown && !node.online;
         if (result.degraded() && !expired && !leaving)
-            builder.recordFailure(resource, node, entry, false);
+            builder.recordFailure(resource, node, entry, /* masked= */ false);
         switch (result.observed()) {
             case NOTHING -> {}
             case PROMOTED -> activity.role = Role.PROMOTED;
@@ -196,11 +203,12 @@ final class HistoryReplay {
     private void evaluate(HistoryEntry entry, OperationResult result) {
         switch (result.status()) {
             case PENDING -> notePending(entry);
-            case DONE -> update(entry, result.exitCode(), false);
+            case DONE -> update(entry, result.exitCode(), /* masked= */ false);
             case NOT_INSTALLED -> {
                 var options = options(entry);
                 OnFail onFail = options.onFail(activity.managed);
                 Role after = options.roleAfter(onFail);
+                // As in Pacemaker, a missing agent can't be ignored.
                 if (onFail == OnFail.IGNORE) strategy = OnFail.BAN;
                 builder.banOwner(resource, node.node, "not installed there");
                 fail(entry, result, onFail, after);
@@ -241,6 +249,9 @@ final class HistoryReplay {
                 Optional.of(node.node));
     }
 
+    /// Applies the failed operation's `on-fail`. An ignored failure counts as a success, but is still listed. As in
+    /// Pacemaker, so does a failed stop with `restart-container`, because the restart of the container ends the resource. A
+    /// hard error bans the resource from the node, and a fatal one from all nodes.
     private void handleFailure(HistoryEntry entry, OperationResult result) {
         var options = options(entry);
         OnFail onFail = options.onFail(activity.managed);
@@ -248,9 +259,9 @@ final class HistoryReplay {
                 onFail == OnFail.IGNORE
                         || (onFail == OnFail.RESTART_CONTAINER && entry.task().equals(Task.STOP));
         if (ignored) {
-            update(entry, entry.expectedExitCode(), false);
+            update(entry, entry.expectedExitCode(), /* masked= */ false);
             activity.failureIgnored = true;
-            builder.recordFailure(resource, node, entry, false);
+            builder.recordFailure(resource, node, entry, /* masked= */ false);
             if (onFail == OnFail.RESTART_CONTAINER && !strategy.isMoreSevereThan(OnFail.RESTART))
                 strategy = onFail;
             return;
@@ -293,7 +304,7 @@ final class HistoryReplay {
         }
     }
 
-    /// A missing time counts as the oldest possible one.
+    /// Whether the failure is at least as recent as the pending entry. A missing time counts as the oldest possible one.
     private static boolean isNoOlder(HistoryEntry failure, HistoryEntry pending) {
         return Math.max(failure.lastChange(), 0) >= Math.max(pending.lastChange(), 0);
     }
@@ -319,6 +330,7 @@ final class HistoryReplay {
         switch (entry.task()) {
             case Task.MONITOR -> {
                 raiseToActive();
+                // A monitor that succeeds cancels its own earlier failure.
                 boolean repeated = lastFailure != null && lastFailure.key().equals(entry.key());
                 if (repeated || migrations.cancelsFailures(entry)) forgetFailure();
             }
@@ -343,13 +355,13 @@ final class HistoryReplay {
                 // migration shows that the resource was running again.
                 boolean predatesElection = lastFailure != null && lastFailure.isRewritten();
                 if (predatesElection && migrations.cancelsFailures(entry)) forgetFailure();
-                migrations().readSuccessfulDeparture(entry);
+                migrationReader().readSuccessfulDeparture(entry);
             }
             default -> raiseToActive();
         }
     }
 
-    private MigrationReader migrations() {
+    private MigrationReader migrationReader() {
         return new MigrationReader(builder, status, resource, node);
     }
 
@@ -380,14 +392,15 @@ final class HistoryReplay {
         boolean notInstalled = result.exitCode() == ExitCode.NOT_INSTALLED;
         // An asymmetric cluster is not expected to have each agent on each node.
         if (!notInstalled || builder.inventoryBuilder.options().symmetric())
-            builder.recordFailure(resource, node, entry, false);
+            builder.recordFailure(resource, node, entry, /* masked= */ false);
         strategy = strategy.orMoreSevere(onFail);
         switch (entry.task()) {
             case Task.STOP -> builder.ban(resource, node.node, "failed stop");
-            case Task.MIGRATE_TO -> migrations().readFailedDeparture(entry);
-            case Task.MIGRATE_FROM -> migrations().readFailedArrival(entry);
+            case Task.MIGRATE_TO -> migrationReader().readFailedDeparture(entry);
+            case Task.MIGRATE_FROM -> migrationReader().readFailedArrival(entry);
             case Task.PROMOTE -> activity.role = Role.PROMOTED;
             case Task.DEMOTE -> {
+                // As in Pacemaker, the resource counts as still promoted only if it is blocked.
                 if (onFail == OnFail.BLOCK) {
                     activity.role = Role.PROMOTED;
                     activity.requestedRole = Role.STOPPED;
@@ -402,6 +415,7 @@ final class HistoryReplay {
         }
         if (entry.isProbe() && notInstalled) activity.role = Role.STOPPED;
         else raiseToActive();
+        // `STARTED` means that `on-fail` does not limit the role.
         if (after != Role.STARTED && activity.requestedRole.below(after))
             activity.requestedRole = after;
         if (after == Role.STOPPED) {

@@ -19,11 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Finds the resource or clone instance that a history belongs to. This is needed because each node has its own names for the
-/// instances of anonymous clones.
+/// Finds the resource or clone instance that a history belongs to. The instances of an anonymous clone are interchangeable,
+/// and a history names them without a reliable number: both node1 and node2 may report `db`. This class assigns the first
+/// history to `db:0` and the second to `db:1`, unless the two nodes are the ends of one migration.
 final class HistoryResolver {
     private final SituationBuilder builder;
     private final MigrationEndpointFinder endpoints;
+    /// The instances that a history calls by another name than their id, by that name.
     private final Map<String, List<Primitive>> byHistoryId = new HashMap<>();
 
     private final List<Migration> migrations = new ArrayList<>();
@@ -82,6 +84,7 @@ final class HistoryResolver {
         return result;
     }
 
+    /// Records the name that a history uses for the instance, if it is not the instance's id.
     private void remember(Primitive resource, String id) {
         var activity = builder.of(resource);
         if (resource.id().equals(id) || activity.historyId.filter(id::equals).isPresent()) return;
@@ -98,7 +101,7 @@ final class HistoryResolver {
         activity.historyId = Optional.empty();
     }
 
-    /// In a bundle each replica's node has its own instance.
+    /// Returns the instance inside the bundle's replica that provides this node. Each replica has exactly one.
     private static Optional<Primitive> insideOf(Clone inner, Node node) {
         if (!(inner.parent().orElse(null) instanceof Bundle bundle)) return Optional.empty();
         return bundle.replicas().stream()
@@ -107,12 +110,14 @@ final class HistoryResolver {
                 .flatMap(Bundle.Replica::instance);
     }
 
+    /// Assigns an instance of an anonymous clone to the history `id` on this node, and adds an instance if none is free. If
+    /// the history shows a migration, the instance is reserved for the other end.
     private Primitive instanceFor(Clone clone, String id, NodeConditionBuilder node) {
         String base = InstanceName.base(id);
         var instance =
                 migratingInstance(clone, base, node.node)
                         .or(() -> choose(clone, base, node))
-                        .filter(chosen -> mayTakePlace(chosen, clone, node))
+                        .filter(chosen -> mayTakeHistory(chosen, clone, node))
                         .orElseGet(() ->
                                 member(builder.inventoryBuilder.addInstance(clone), base)
                                         .orElseThrow(() ->
@@ -214,7 +219,7 @@ final class HistoryResolver {
     /// Whether the chosen instance may take this node's history. An instance that needn't wait for fencing may be started
     /// elsewhere at once. So, as in Pacemaker, the history of a lost node must not use up such an instance, unless there is
     /// one for every node (`clone-max`).
-    private boolean mayTakePlace(Primitive chosen, Clone clone, NodeConditionBuilder node) {
+    private boolean mayTakeHistory(Primitive chosen, Clone clone, NodeConditionBuilder node) {
         if (chosen.options().requires().needsFencing()) return true;
         if (node.isClean() || node.node.isGuest()) return true;
         return clone.copies().max() == builder.inventoryBuilder.nodes().size();

@@ -75,8 +75,8 @@ final class HostFacts {
                     && builder.of(vm).active.equals(List.of(report.host()))
                     && canWait(report.host())) {
                 jobs.put(vm, it.job());
-                // Plan again when the report expires. In `changes()` that instant would count as a
-                // retry, and commands would wait for it.
+                // Plan again when the report expires. The instant goes to `ruleChanges()`, because
+                // in `changes()` it would count as a retry, and commands would wait for it.
                 inventory.ruleChanges().at(it.expiry());
             }
     }
@@ -95,7 +95,7 @@ final class HostFacts {
         var activity = builder.of(vm);
         List<Node> currentHosts = activity.failed ? List.of() : activity.active;
         if (currentHosts.stream().anyMatch(it -> isForced(vm, it)))
-            return new UnfitHosts(Map.of(), false, bans);
+            return new UnfitHosts(/* defects= */ Map.of(), /* areExcluded= */ false, bans);
         var defects = new LinkedHashMap<Node, List<HostFact.Unfit>>();
         for (Report report : about(vm))
             if (report.fact() instanceof HostFact.Unfit it
@@ -106,9 +106,10 @@ final class HostFacts {
                 .forEach((host, defect) -> {
                     if (!currentHosts.contains(host)) defects.putIfAbsent(host, List.of(defect));
                 });
+        // Migrations to the unfit hosts are forbidden only if the VM can stay where it is instead.
         return new UnfitHosts(
                 defects,
-                !defects.isEmpty()
+                /* areExcluded= */ !defects.isEmpty()
                         && !currentHosts.isEmpty()
                         && currentHosts.stream().allMatch(this::canWait),
                 bans);
@@ -142,6 +143,7 @@ final class HostFacts {
         return new StartBans(disks.map(OutdatedDisk::parse).orElse(List.of()), hosts);
     }
 
+    /// Whether the operator has overridden the defects with `--force`, which lists the VM in an attribute of its host.
     private static boolean isForced(Primitive vm, Node home) {
         return List.of(home.attribute(UnfitHosts.FORCED).orElse("").split(",", -1))
                 .contains(vm.id());
@@ -156,6 +158,7 @@ final class HostFacts {
 
     /// Whether this host has time to keep a VM because of a host fact. It has none while it is evacuated before fencing, or after
     /// its shutdown deadline. A fact must never lead to fencing, or to a stop for a shutdown.
+    /// If a shutdown deadline is ahead, this also asks for a new plan just after it.
     boolean canWait(Node host) {
         var condition = builder.of(host);
         if (condition.isBeingEvacuated()) return false;

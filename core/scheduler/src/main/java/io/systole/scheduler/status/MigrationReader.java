@@ -87,12 +87,12 @@ final class MigrationReader {
         if (arrival.filter(it -> !it.isPending()).isPresent()) {
             // The arrival has failed.
             activeTarget.ifPresentOrElse(
-                    it -> recorder.add(resource, it, true), this::giveUpMigrating);
+                    it -> recorder.add(resource, it, /* failed= */ true), this::giveUpMigrating);
         } else if (online(target).isEmpty() || !status.isUnknownOn(target, name())) {
-            // The arrival has no result yet. An online target without any result is left to its
-            // probe, and does not get here.
+            // The arrival has no result yet, so the migration is half done. An online target that
+            // has no result at all for the resource is excluded above: its probe will decide.
             if (activeTarget.isPresent()) {
-                recorder.add(resource, activeTarget.get(), false);
+                recorder.add(resource, activeTarget.get(), /* failed= */ false);
                 if (node.online) {
                     Node to = activeTarget.get().node;
                     activity.halfDone =
@@ -104,6 +104,7 @@ final class MigrationReader {
         }
     }
 
+    /// Marks the resource as failed and not migratable, so that it is recovered by a stop and a start.
     private void giveUpMigrating() {
         activity.failToStop();
         activity.migratable = false;
@@ -123,8 +124,9 @@ final class MigrationReader {
                 !status.isUnknownOn(target, name())
                         && !hasNewerState(target, Optional.of(departure), arrival);
         if (mayBeOnTarget) {
-            online(target).ifPresent(it -> recorder.add(resource, it, false));
+            online(target).ifPresent(it -> recorder.add(resource, it, /* failed= */ false));
         } else if (!actedSince(source, departure)) {
+            // The source has not run a stop since, so it still needs one.
             activity.leftovers.addFirst(node.node);
         }
     }
@@ -141,7 +143,7 @@ final class MigrationReader {
         boolean mayBeOnSource =
                 !status.isUnknownOn(source, name())
                         && !hasNewerState(source, departure, Optional.of(arrival));
-        if (mayBeOnSource) online(source).ifPresent(it -> recorder.add(resource, it, true));
+        if (mayBeOnSource) online(source).ifPresent(it -> recorder.add(resource, it, /* failed= */ true));
     }
 
     private Optional<HistoryEntry> arrival(HistoryEntry departure, MigrationRoute route) {

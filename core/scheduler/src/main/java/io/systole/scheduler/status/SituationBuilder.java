@@ -73,6 +73,8 @@ final class SituationBuilder {
     }
 
     /// Lists a failure once per operation and node. Failures on offline nodes are ignored.
+    ///
+    /// @param masked whether the entry is a probe whose failure only means that the resource isn't installed there
     void recordFailure(
             Primitive resource, NodeConditionBuilder node, HistoryEntry entry, boolean masked) {
         if (!node.online || !listedFailures.add(new FailureName(entry.key(), node.node))) return;

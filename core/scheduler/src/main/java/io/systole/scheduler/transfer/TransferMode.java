@@ -20,6 +20,7 @@ public enum TransferMode {
         String options = parameters.getOrDefault("migrate_options", "");
         if (options.contains("--postcopy")) return POST_COPY;
         if (options.contains("--p2p")) return PEER_TO_PEER;
+        // The capability says that a migration ends when the agent is killed at its timeout.
         return GuestKind.ofLibvirt(parameters.getOrDefault("hypervisor", ""))
                         .has(GuestCapability.TIMEOUT)
                 ? MANAGED

@@ -106,12 +106,15 @@ final class ResourceCopies {
         }
     }
 
+    /// Returns the copy of the step's resource on the node. A copy that is first named by a step is stopped before the
+    /// transition.
     private Optional<Copy> copy(Step step, Optional<String> node) {
         return resourceOf(step)
                 .flatMap(resource ->
                         node.map(nodes::get).map(it -> copy(resource, it, Role.STOPPED)));
     }
 
+    /// Returns the copy, and creates it with this role if it is new.
     private Copy copy(Primitive resource, Node node, Role role) {
         return copies.computeIfAbsent(
                 new Place(name(resource), node),

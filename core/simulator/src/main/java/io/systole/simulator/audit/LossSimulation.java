@@ -43,8 +43,9 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
             NodeName host, Schedule plan, Observation before, List<String> promoted, Reach reach) {
         var forecast = new TransitionForecast(plan);
         Map<String, Outage> outages = firstOutages(host, plan, before);
-        // Later transitions matter in two ways. A resource that the first one leaves down may start
-        // later. A resource that uses a clone instance on the lost host stops only after the
+        // Later transitions are simulated only if they can matter. A resource that the first one
+        // leaves down may start later, and an instance may be promoted later. If a clone runs on
+        // only some nodes, a resource that uses its instance on the lost host stops only after the
         // fencing.
         if (reach == Reach.UNTIL_AT_REST
                 && (outages.values().stream().anyMatch(it -> staysDown(it, host))
@@ -87,20 +88,20 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
     /// Creates the outage of a resource that ran on the lost host, but that no step interrupts. Without fencing, the plan assumes
     /// that the resource has stopped, and may start it. With fencing, the resource is blocked or in doubt, and only a later plan
     /// can show that it runs.
-    private static Outage unplanned(Why why, NodeName host, boolean isFenced) {
+    private static Outage unplanned(Why why, NodeName host, boolean isFencingEnabled) {
         Outcome it = why.outcome();
         String because = Cause.inBrief(why.causes());
         return new Outage(
                 it.resource(),
                 it.canMigrate(),
                 host,
-                it.after().stream().findFirst().filter(_ -> it.healthy() && !isFenced),
+                /* to= */ it.after().stream().findFirst().filter(_ -> it.healthy() && !isFencingEnabled),
                 new Outage.Root(it.resource(), because),
                 InterruptionCause.HOST_LOST,
                 Justification.FORCED,
                 because,
-                List.of(),
-                Optional.empty());
+                /* rules= */ List.of(),
+                /* promotedOn= */ Optional.empty());
     }
 
     /// Whether a resource stays down. Instances of clones and the connection to a remote node are lost with their host anyway,

@@ -33,7 +33,7 @@ public final class Advisor {
     private static final int FEWEST_PLANS = 4;
 
     /// The budget for one goal, as the number of plans times the number of resources.
-    private static final int WORK = 4_000;
+    private static final int WORK_PER_GOAL = 4_000;
 
     /// All goals together may use the budget of this many goals.
     private static final int GOALS = 3;
@@ -43,6 +43,7 @@ public final class Advisor {
     private final ConfiguredIds configured;
     private final RemedySimulator simulator;
     private final RemedyFilter filter;
+    /// The most plans that may be simulated for one goal.
     private final int budget;
 
     /// The nodes that run resources before the plan. A fix for an outage must work with their drain or loss, not undo it.
@@ -60,7 +61,7 @@ public final class Advisor {
         var outcomes = plan.outcomes();
         this.occupied =
                 outcomes.stream().flatMap(it -> it.before().stream()).collect(Collectors.toSet());
-        this.budget = Math.clamp(WORK / Math.max(1, outcomes.size()), FEWEST_PLANS, MOST_PLANS);
+        this.budget = Math.clamp(WORK_PER_GOAL / Math.max(1, outcomes.size()), FEWEST_PLANS, MOST_PLANS);
     }
 
     public static Advisor of(Schedule schedule) {
@@ -91,7 +92,7 @@ public final class Advisor {
 
     public AdvisedAnswer<Why> advised(Why why) {
         return new AdvisedAnswer<>(
-                why, goal(why).flatMap(this::fix), outlook(why).or(() -> quorumAdvice(why)));
+                why, goal(why).flatMap(this::fix), afterMaintenance(why).or(() -> quorumAdvice(why)));
     }
 
     /// Explains why a resource does not run on a node, with a fix. Empty if there is no such resource or node.
@@ -156,9 +157,11 @@ public final class Advisor {
                         .flatMap(it -> it.before().stream())
                         .filter(it -> goal instanceof Goal.Runs && plan.isDrained(it))
                         .collect(Collectors.toSet());
-        return fix(goal, draining).or(() -> fix(goal, Set.of()));
+        return fix(goal, draining).or(() -> fix(goal, /* given= */ Set.of()));
     }
 
+    /// Searches for a fix that reaches the goal, within the budget. Empty if the plan reaches the goal already.
+    ///
     /// @param given nodes whose drain or loss the query assumes; no fix may undo that drain or loss
     public Optional<Fix> fix(Goal goal, Set<NodeName> given) {
         if (goal.isMet(plan)) return Optional.empty();
@@ -202,9 +205,9 @@ public final class Advisor {
     }
 
     /// Describes what happens to a resource that runs in maintenance when the maintenance ends.
-    private Optional<String> outlook(Why why) {
+    private Optional<String> afterMaintenance(Why why) {
         Outcome own = why.outcome();
-        var ends =
+        var endOfMaintenance =
                 why.causes().stream()
                         .filter(it ->
                                 it.reason() instanceof Reason.Unmanaged left && left.maintenance())
@@ -213,9 +216,9 @@ public final class Advisor {
                                         .of(List.of(it)))
                         .findFirst()
                         .orElse(List.of());
-        if (ends.isEmpty() || own.before().isEmpty() || remainingPlans() <= 0)
+        if (endOfMaintenance.isEmpty() || own.before().isEmpty() || remainingPlans() <= 0)
             return Optional.empty();
-        return preview(ends, it -> it.name().equals(own.name()) && it.before().equals(own.before()))
+        return preview(endOfMaintenance, it -> it.name().equals(own.name()) && it.before().equals(own.before()))
                 .map("When the maintenance ends, %s."::formatted);
     }
 
@@ -254,7 +257,7 @@ public final class Advisor {
             return Optional.of(new Goal.AsPreferred(name));
         var all = plan.outcomes(name);
         // It stays on a node that it should leave: the node is drained, its move is stuck, or it is
-        // held.
+        // held. `InVain` means that constraints favour another node, to which it does not go.
         for (NodeName node : it.before())
             if (it.after().contains(node)
                     && (plan.isDrained(node)

@@ -87,6 +87,7 @@ public sealed interface Goal {
             case RunsOn(var name, var node) ->
                     plan.whyNot(name, node).filter(it -> it.verdict().isThere()).isPresent()
                             && outcomes.stream().allMatch(Outcome::healthy);
+            // Only reasons that a requested move would override keep it off the node.
             case MayRunOn _ ->
                     outcomes.stream().anyMatch(Outcome::healthy)
                             && causes(plan).stream()
@@ -118,7 +119,7 @@ public sealed interface Goal {
         };
     }
 
-    /// Whether a requested move would override this reason.
+    /// Whether a requested move would override this reason: the reason is a finite score, or a remark that is no ban.
     private static boolean yieldsToMove(Reason reason) {
         return switch (reason) {
             case Reason.Outweighed it -> !it.otherScore().isInfinity();

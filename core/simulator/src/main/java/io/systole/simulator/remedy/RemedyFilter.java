@@ -56,14 +56,16 @@ final class RemedyFilter {
         for (RemedySimulator cluster : List.of(whatIf, present))
             if (breaksConstraint(cluster, step) || fences(cluster, step)) return Optional.empty();
         var result = goal.outcomes(whatIf.of(step).schedule().explanation());
+        // The drains of the hosts are simulated with the step, unless it only returns hosts to
+        // service or cleans up fence devices.
         boolean needsDrains =
                 !step.stream().allMatch(it -> it.returnsHost() || cleansFenceDevice(it));
         if (needsDrains
                 && present.drains()
                         .worsens(
                                 present.of(step).schedule(),
-                                hostsOf(result, step),
-                                step.getFirst().holds())) return Optional.empty();
+                                /* likely= */ hostsOf(result, step),
+                                /* mayHold= */ step.getFirst().holds())) return Optional.empty();
         return Optional.of(
                 new Passed(
                         goal,
@@ -110,6 +112,10 @@ final class RemedyFilter {
                 .toList();
     }
 
+    /// Collects what the step does: the `result` for the goal's resources, what it interrupts now, what it interrupts only
+    /// in the what-if, and its other changes.
+    ///
+    /// @param untriedHosts the number of hosts whose drain was not simulated
     private Consequences consequences(List<Remedy> step, List<Outcome> result, int untriedHosts) {
         List<Outcome> interrupted = present.interrupted(step);
         var names = interrupted.stream().map(Outcome::name).toList();

@@ -26,6 +26,7 @@ import java.util.regex.Pattern;
 
 /// The [GuestDriver] for what all of libvirt's hypervisors have in common. By itself it serves [GuestKind#OTHER].
 sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirtDriver {
+    /// The timeout of a call of `virsh`.
     static final Duration LIMIT = Duration.ofSeconds(20);
 
     /// Separates two lists in the output of `virsh`.
@@ -103,8 +104,8 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
                                         ? State.PAUSED
                                         : State.RUNNING,
                                 Optional.ofNullable(resources.get(it)),
-                                OptionalInt.empty(),
-                                false))
+                                /* id= */ OptionalInt.empty(),
+                                /* isSent= */ false))
                 .toList();
     }
 

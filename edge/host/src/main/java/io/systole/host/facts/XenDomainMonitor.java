@@ -42,9 +42,11 @@ public final class XenDomainMonitor {
     private final Consumer<String> log;
     private final XenPollSchedule schedule = new XenPollSchedule();
 
-    /// A random id of this process, which makes the marks in its [XenDomainReport]s unique.
+    /// A random id of this process. It is part of the unique mark that this host gives each leftover domain. The guest's
+    /// host repeats the mark in its own report, which proves that it has checked the guest after the leftover appeared.
     private final String run = Long.toHexString(new Random().nextLong());
 
+    /// The messages of the last poll, which are not logged again.
     private List<String> logged = List.of();
 
     public XenDomainMonitor(
@@ -73,6 +75,7 @@ public final class XenDomainMonitor {
         List<XenDomainReport> all = List.of();
         try {
             all = poll(thisHost);
+            // A domain is unusual if it is paused or in transit.
             for (XenDomainReport report : all)
                 if (thisHost.isSame(report.host().value()) && report.domain().isUnusual())
                     messages.addAll(handle(report, all));
@@ -138,6 +141,7 @@ public final class XenDomainMonitor {
     /// @return the lines to log
     private List<String> handle(XenDomainReport own, List<XenDomainReport> all) {
         var cluster = new XenResources(document.get(), clock.instant());
+        // A copy is the temporary second domain that a migration creates.
         if (own.domain().isCopy()
                 && LeftoverRemoval.of(own, all, cluster)
                         instanceof LeftoverRemoval.Allowed(var runsOn))

@@ -42,6 +42,8 @@ public final class MountTable {
         for (String line : table.split("\n", -1)) {
             String[] fields = line.split(" ", -1);
             if (fields.length < 3) continue;
+            // The fields are source, directory and type. The kernel writes a space in them as an
+            // octal escape.
             Path directory = Path.of(fields[1].replace("\\040", " "));
             mounts.put(directory, new Mount(fields[0].replace("\\040", " "), directory, fields[2]));
         }

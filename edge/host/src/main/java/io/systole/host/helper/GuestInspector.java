@@ -74,10 +74,13 @@ final class GuestInspector {
                                     new Found(vm.resource(), Kind.GUEST_UNREADABLE, error)));
             }
         }
+        // The saver forgets the VMs that are not in this request.
         saver.retain(guests.stream().map(Guest::resource).collect(toSet()));
         return lines;
     }
 
+    /// Returns the lines about one running guest: how it differs from its definition, and findings such as a pause or a
+    /// disk job. Also lets the [StateSaver] save the guest's state.
     private List<String> report(LocalVm vm, InspectedGuest guest) throws IOException {
         String id = vm.resource();
         DefinitionCopy copy = vm.copy().orElseThrow().copy();
@@ -113,7 +116,7 @@ final class GuestInspector {
                                 new GuestReport(
                                         id,
                                         copy.digest(),
-                                        copy.version().isEmpty(),
+                                        /* isByHand= */ copy.version().isEmpty(),
                                         guest.images(),
                                         guest.changes())));
         found.forEach(it -> lines.add(PrecheckFormat.format(it)));

@@ -70,7 +70,8 @@ public final class LoadReporter {
                 advice);
     }
 
-    /// All hosts log each change of the attribute, so a report without a significant change is not published.
+    /// Adds the sample to the means, and publishes the result if it differs significantly from this host's last report. All
+    /// hosts log each change of the attribute, so needless writes are avoided.
     private void publish(LoadMeter.Sample sample, List<LoadReport> published) throws ToolException {
         Optional<LoadReport> measured = meter.add(sample, published);
         if (measured.isEmpty()) return;

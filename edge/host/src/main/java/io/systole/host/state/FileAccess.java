@@ -12,6 +12,7 @@ import java.util.Optional;
 ///
 /// @param mode such as `rw-------`
 record FileAccess(String owner, String group, String mode) {
+    /// Reads a file's access, without the permissions to execute.
     static FileAccess of(PosixFileAttributes file) {
         return new FileAccess(
                 file.owner().getName(),

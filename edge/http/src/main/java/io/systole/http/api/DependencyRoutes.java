@@ -57,7 +57,7 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
 
     /// Validates the names, and creates the request.
     ///
-    /// @param status the HTTP status for an unknown name
+    /// @param status the HTTP status for an unknown name: 422 if the name is in the body, 404 if it is in the path
     static Depend dependency(
             int status, Element document, String vm, String on, Depend.Variant variant) {
         List<String> known = NameLookup.startable(document);
@@ -80,14 +80,14 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
     private ApiResponse add(ApiRequest call, NewDependency it) throws InterruptedException {
         var variant = it.startOnly() ? Depend.Variant.START_ONLY : Depend.Variant.FULL;
         return submitRequest(
-                call, dependency(422, document(), it.vm(), it.on(), variant), it.acceptOutages());
+                call, dependency(/* status= */ 422, document(), it.vm(), it.on(), variant), it.acceptOutages());
     }
 
     private ApiResponse removeDependency(ApiRequest call) throws InterruptedException {
         return submitRequest(
                 call,
                 dependency(
-                        404,
+                        /* status= */ 404,
                         document(),
                         call.pathParameter("vm"),
                         call.pathParameter("on"),
@@ -98,13 +98,13 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
     private ApiResponse separate(ApiRequest call, NewSeparation it) throws InterruptedException {
         var variant = it.always() ? Separate.Variant.ALWAYS : Separate.Variant.IF_POSSIBLE;
         return submitRequest(
-                call, separation(422, document(), it.vms(), variant), it.acceptOutages());
+                call, separation(/* status= */ 422, document(), it.vms(), variant), it.acceptOutages());
     }
 
     private ApiResponse removeSeparation(ApiRequest call) throws InterruptedException {
         List<String> vms = List.of(call.pathParameter("vms").split(",", -1));
         return submitRequest(
-                call, separation(404, document(), vms, Separate.Variant.NONE), call.isSet(ACCEPT));
+                call, separation(/* status= */ 404, document(), vms, Separate.Variant.NONE), call.isSet(ACCEPT));
     }
 
     private Element document() {

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// One client's position in the event stream of a [ClusterFeed]. It is not thread-safe.
 public final class EventReader implements AutoCloseable {
-    /// Shorter than the time after which proxies close an idle connection.
+    /// The longest silence on the stream. It is shorter than the time after which proxies close an idle connection.
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);
 
     private final EventLog events;
@@ -14,8 +14,10 @@ public final class EventReader implements AutoCloseable {
     /// The whole state as an event, if it has yet to be sent.
     private String initialState = "";
 
+    /// The number of the last batch of events that the client has. A batch holds the events of one update of the feed.
     private long lastBatch;
 
+    /// @param lastId the id of the last event that a reconnecting client has received
     EventReader(ClusterFeed feed, EventLog events, Optional<String> lastId) {
         this.events = events;
         events.opened();

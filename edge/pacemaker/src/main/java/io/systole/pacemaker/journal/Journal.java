@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// Appends each change of the CIB to files on disk, from which `systole history` is computed. Not thread-safe, but a
 /// [JournalReader] may read concurrently.
 ///
-/// A new file begins with each instance, with each day (UTC), and after a missed change. So entries from other hosts can later be
-/// inserted between two files, and nothing is appended to a file that a power failure has truncated.
+/// A new file begins when a journal is opened, with each day (UTC), and after a missed change. So entries from other hosts
+/// can later be inserted between two files, and nothing is appended to a file that a power failure has truncated.
 public final class Journal implements AutoCloseable {
     /// Where `systoled` keeps the journal of this host.
     public static final Path DEFAULT_DIRECTORY = Path.of("/var/lib/systole/journal");

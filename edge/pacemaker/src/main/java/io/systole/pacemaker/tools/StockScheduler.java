@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Runs Pacemaker's own scheduler on a CIB through `crm_simulate`, as a fallback when Systole's fails, and for comparisons.
 public final class StockScheduler {
-    private static final int SECONDS = 30;
+    private static final int TIMEOUT_SECONDS = 30;
 
     private final Path simulator;
 
@@ -44,7 +44,7 @@ public final class StockScheduler {
                             .redirectError(ProcessBuilder.Redirect.DISCARD)
                             .start();
             // Killing the process closes the stream that is read below.
-            CompletableFuture.delayedExecutor(SECONDS, TimeUnit.SECONDS)
+            CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .execute(process::destroyForcibly);
             try {
                 try (var out = process.getOutputStream()) {
