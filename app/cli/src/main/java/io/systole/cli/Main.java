@@ -79,6 +79,7 @@ public final class Main implements Runnable {
         return Failure.IO;
     }
 
+    /// Translates a command name that is an alias to Systole's own, and tells the user about it.
     private static String[] resolveAliases(String... arguments) {
         if (arguments.length == 0) return arguments;
         CommandAliases.systoleCommand(arguments[0])
@@ -98,6 +99,7 @@ public final class Main implements Runnable {
         var line = new CommandLine(new Main().described());
         var named = arguments.length == 0 ? null : COMMANDS.get(arguments[0]);
         if (named != null) return CommandLines.configure(line.addSubcommand(named.get()));
+        // Shell completion runs `__names` at each Tab, so this command is set up alone, too.
         if (arguments.length > 0 && arguments[0].equals("__names"))
             return CommandLines.configure(line.addSubcommand(ClusterCommands.names()));
         var internal = arguments.length == 0 ? null : INTERNAL.get(arguments[0]);

@@ -21,7 +21,10 @@ final class DecisionLog {
     /// The root attributes of the CIB that was saved last, which include its version.
     private Map<String, String> version = Map.of();
 
+    /// The warning of the last decision. A warning is logged once, and not again while it lasts.
     private Optional<SchedulerNotice> logged = Optional.empty();
+
+    /// The file of the CIB that was saved last.
     private Optional<Slot> saved = Optional.empty();
 
     /// The latest save, which yields whether it has succeeded.
@@ -32,7 +35,8 @@ final class DecisionLog {
         this.log = log;
     }
 
-    /// Returns the file for the request's CIB: a new one, or the last one if the CIB is unchanged.
+    /// Returns the file for the request's CIB: a new one, or the last one if the CIB is unchanged. As in Pacemaker, there
+    /// is a *series* of files each for decisions with errors, with warnings and with neither.
     Slot slotFor(SchedulerRequest request, DaemonDecision decision) {
         boolean isSaved =
                 saved.filter(slot -> slot.series() == decision.series()).isPresent()

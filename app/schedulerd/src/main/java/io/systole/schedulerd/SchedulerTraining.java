@@ -21,6 +21,7 @@ public final class SchedulerTraining {
     /// after 100 s.
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
+    /// The exit code for a temporary failure, `EX_TEMPFAIL`.
     private static final int TIMED_OUT = 75;
 
     private SchedulerTraining() {}
@@ -67,11 +68,12 @@ public final class SchedulerTraining {
         }
     }
 
-    /// The first request is compressed, as those of a large cluster are.
+    /// Sends one example request, and returns whether it was answered in time. The first request is compressed, as those of
+    /// a large cluster are: a buffer size of 0 forces that.
     private static boolean answers(IpcClient client, int number) {
         MessageWriter.request(
                         HeaderLayout.UNTIL_3_0_0,
-                        1,
+                        /* number= */ 1,
                         WarmUp.request(number),
                         number == 0 ? 0 : BUFFER_SIZE)
                 .forEach(client::send);

@@ -109,12 +109,15 @@ public record Step(
         return isFencing() && meta("stonith_action").filter("on"::equals).isPresent();
     }
 
-    /// Whether this monitor is a retry that is to confirm or refute a failure.
+    /// Whether this monitor is a retry that is to confirm or refute a failure. The note's `question` is the number of the
+    /// retry; it is 0 in a monitor that is started again after the retries have ended.
     public boolean isMonitorRetry() {
         return monitorRetry().filter(note -> note.question() > 0).isPresent();
     }
 
     /// Returns the step's number with the notes for later plans, which the scheduler has left in its meta-attributes.
+    /// Pacemaker's controller records that number with the result. A number has room for one note, and beside it for the
+    /// mark of a kept change; [StepNumber] has the encoding.
     public int idWithNotes() {
         Note note =
                 number("migration_failures")

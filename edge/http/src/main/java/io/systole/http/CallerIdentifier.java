@@ -23,7 +23,7 @@ record CallerIdentifier(Authenticator signIn, Users users) {
     Optional<User> of(Context context) {
         return switch (Connectors.kind(connection(context).getConnector())) {
             // The loopback port serves only a simulated cluster, where everybody may do everything.
-            case LOOPBACK -> Optional.of(new User(System.getProperty("user.name"), true));
+            case LOOPBACK -> Optional.of(new User(System.getProperty("user.name"), /* mayChange= */ true));
             case UNIX_SOCKET -> localUser(peer(connection(context)));
             case TLS ->
                     users.find(
@@ -54,20 +54,21 @@ record CallerIdentifier(Authenticator signIn, Users users) {
     /// Looks up the present role of a user of this host. Root may always change the cluster.
     private Optional<User> localUser(String name) {
         return name.equals(ROOT)
-                ? Optional.of(new User(name, true))
+                ? Optional.of(new User(name, /* mayChange= */ true))
                 : signIn.roleOf(name).map(role -> user(name, role));
     }
 
     /// @throws Refusal if the user may not see the cluster
     static User user(String name, UserRole role) {
         return switch (role) {
-            case OPERATOR -> new User(name, true);
-            case VIEWER -> new User(name, false);
+            case OPERATOR -> new User(name, /* mayChange= */ true);
+            case VIEWER -> new User(name, /* mayChange= */ false);
             case EXCLUDED ->
                     throw Refusal.of(403, "Not allowed", UserRole.whyNotSee(name), UserRole.REMEDY);
         };
     }
 
+    /// Returns the name of the user at the other end of the UNIX socket, as the kernel reports it.
     private static String peer(ConnectionMetaData connection) {
         var end = (SocketChannelEndPoint) connection.getConnection().getEndPoint();
         try {

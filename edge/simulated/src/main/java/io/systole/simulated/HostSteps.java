@@ -70,7 +70,7 @@ final class HostSteps {
         return host.isUp() ? host.boots() + kills : -1;
     }
 
-    /// Runs a task. It gets a thread only if it may have to sleep.
+    /// Runs a task. It gets a thread only if an armed fault may make it sleep.
     void run(Runnable task) {
         armed.removeIf(it -> it.expiry.isBefore(cluster.now()));
         Runnable killable =
@@ -100,15 +100,17 @@ final class HostSteps {
     /// Runs one step of a task, with the injected fault that is due for it, if any.
     <T> T take(StepFault.Step step, Action<T> action) throws IOException {
         checkAlive();
+        // A fault lets `skipped` steps of its kind pass, and strikes the next one.
         for (Armed it : armed)
             if (it.fault.step() == step && it.seen++ >= it.fault.skipped()) {
                 armed.remove(it);
-                return take(it.fault, action);
+                return strike(it.fault, action);
             }
         return action.run();
     }
 
-    private <T> T take(StepFault fault, Action<T> action) throws IOException {
+    private <T> T strike(StepFault fault, Action<T> action) throws IOException {
+        // Even a fault without a delay counts for `lastFault`.
         hinder(Duration.ZERO);
         return switch (fault.effect()) {
             case FAILS -> throw new IOException("simulated failure");

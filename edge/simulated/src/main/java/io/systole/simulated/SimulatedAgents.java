@@ -31,6 +31,7 @@ final class SimulatedAgents {
     /// How long before its timeout a stop destroys a guest that does not shut down.
     private static final Duration GRACE = Duration.ofSeconds(5);
 
+    /// A host that has each bridge but no file, for the precheck of a missing disk.
     private static final HostFiles WITHOUT_DISKS =
             new HostFiles() {
                 @Override
@@ -67,8 +68,10 @@ final class SimulatedAgents {
     /// The VMs whose backup is running.
     private final Set<String> backups = new HashSet<>();
 
+    /// A resource on one host.
     private record Copy(String resource, NodeName host) {}
 
+    /// The migrations that continue after their agent was killed.
     private final OrphanedMigrations orphans;
 
     SimulatedAgents(
@@ -108,13 +111,15 @@ final class SimulatedAgents {
                 .plus(services.delay(call));
     }
 
-    /// Returns the duration of a migration, which depends only on the VM's id and the seed.
+    /// Returns the duration of a migration, which depends only on the VM's id and the seed. The connection to a remote node
+    /// has no memory to copy, and moves at once.
     private int migrationMillis(String resource) {
         if (remoteNodes.contains(new NodeName(resource))) return 300;
         return new SplittableRandom(seed * 31 + resource.hashCode())
                 .nextInt(MIN_MIGRATION_MILLIS, MAX_MIGRATION_MILLIS);
     }
 
+    /// Whether an agent would find the resource on the host, running or paused.
     boolean isThere(String resource, NodeName host) {
         return running.isThere(resource, host);
     }
@@ -227,8 +232,8 @@ final class SimulatedAgents {
     int perform(AgentCall call, NodeName host, Instant now) {
         String resource = call.resource();
         if (missingDefinitions.contains(new Copy(resource, host)))
-            return reject(call, ExitCode.NOT_INSTALLED, ExitCode.NOT_INSTALLED);
-        if (!call.valid()) return reject(call, ExitCode.ERROR, ExitCode.NOT_CONFIGURED);
+            return reject(call, /* monitorExitCode= */ ExitCode.NOT_INSTALLED, /* otherExitCode= */ ExitCode.NOT_INSTALLED);
+        if (!call.valid()) return reject(call, /* monitorExitCode= */ ExitCode.ERROR, /* otherExitCode= */ ExitCode.NOT_CONFIGURED);
         // The connection to a remote node can't start while that node is off.
         if (call.is(Task.START)
                 && remoteNodes.stream().anyMatch(it -> it.isSame(resource) && !isUp.test(it)))
@@ -298,7 +303,8 @@ final class SimulatedAgents {
     }
 
     /// Kills the agent at its timeout. With `--p2p` or `--postcopy` libvirt continues the migration. Otherwise the paused
-    /// domain on the target is removed, unless the hypervisor lacks [GuestCapability#TIMEOUT].
+    /// domain on the target is removed, unless the hypervisor can't end a migration at its timeout
+    /// ([GuestCapability#TIMEOUT]).
     ///
     /// @param due when the call would have ended
     void kill(AgentCall call, NodeName host, Instant due) {
@@ -335,6 +341,7 @@ final class SimulatedAgents {
         return ExitCode.OK;
     }
 
+    /// Ends a migration. It succeeds only if the paused domain that [#begin] has created is still on the target.
     private int migrate(AgentCall call, NodeName host) {
         String resource = call.resource();
         NodeName target = call.partner().orElseThrow();

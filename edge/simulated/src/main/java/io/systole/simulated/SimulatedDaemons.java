@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 final class SimulatedDaemons {
     private static final Duration TICK = Duration.ofSeconds(1);
 
+    /// @param boot the number of the host's boot in which the daemon was started
     private record Daemon(int boot, MigrationSupervisor supervisor) {}
 
     private final List<SimulatedHost> hosts;
@@ -31,7 +32,10 @@ final class SimulatedDaemons {
     private final Supplier<Element> document;
     private final BiConsumer<NodeName, String> reports;
     private final Map<NodeName, Daemon> daemons = new HashMap<>();
+
+    /// The final pause of each busy guest's last migration, which the hypervisors of all hosts share.
     private final Map<String, Duration> pauses = new HashMap<>();
+
     private boolean isTicking;
 
     /// @param reports sets the attribute with the reports of a host
@@ -80,11 +84,11 @@ final class SimulatedDaemons {
                                                         name,
                                                         new SimulatedHypervisor(
                                                                 host, time, agents, pauses),
-                                                        value -> {
+                                                        /* writer= */ value -> {
                                                             reports.accept(name, value);
                                                             return true;
                                                         },
-                                                        _ -> {})))
+                                                        /* log= */ _ -> {})))
                 .supervisor();
     }
 
@@ -101,9 +105,9 @@ final class SimulatedDaemons {
         return new HostPrechecks(
                 PrecheckPolicy.problems(results, document.get()),
                 boots,
-                List.of(),
-                List.of(),
-                List.of(),
+                /* schedulers= */ List.of(),
+                /* missed= */ List.of(),
+                /* autostarts= */ List.of(),
                 VmFindings.reported(results, document.get()));
     }
 }

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 public final class SimulatedMembership {
     private static final Duration BOOT = Duration.ofSeconds(30);
 
-    /// Names the writer of a node's state. Nothing else in the CIB distinguishes a fencing from a shutdown.
+    /// The attribute that names the writer of a node's state, by the name of a function of Pacemaker. Nothing else in the
+    /// CIB distinguishes a fencing (`send_stonith_update`) from a shutdown (`peer_update_callback`).
     private static final String ORIGIN = "crm-debug-origin";
 
     private static final Duration FENCING = Duration.ofSeconds(6);
@@ -44,6 +45,8 @@ public final class SimulatedMembership {
     private final Map<NodeName, Integer> booting = new LinkedHashMap<>();
 
     private final List<PastFencing> fencings = new ArrayList<>();
+
+    /// The hosts that boot again as soon as they have shut down.
     private final Set<NodeName> rebooting = new HashSet<>();
     private boolean isFencingBroken;
 
@@ -85,9 +88,10 @@ public final class SimulatedMembership {
         time.after(TOKEN_TIMEOUT, () -> noticeLoss(name));
     }
 
+    /// Lets the other hosts notice the loss, unless the host is back or has been recorded as offline meanwhile.
     private void noticeLoss(NodeName name) {
         if (cluster.host(name).isUp() || !isMember(name)) return;
-        cibManager.change(name, it -> setOnline(name, it, false));
+        cibManager.change(name, it -> setOnline(name, it, /* isOnline= */ false));
         if (cluster.isRemote(name)) cluster.resourceFaults().crash(name.value());
         updateQuorum();
         controller.lost(name);
@@ -132,12 +136,13 @@ public final class SimulatedMembership {
                 name,
                 it ->
                         attributes.restore(
-                                name, setOnline(name, it.forget(), true).setExpected(true)));
+                                name, setOnline(name, it.forget(), /* isOnline= */ true).setExpected(true)));
         controller.hostJoined();
     }
 
+    /// Records that the node is off and not lost, and deletes its histories and transient attributes.
     private NodeStateEditor setDown(NodeName name, NodeStateEditor state) {
-        return setOnline(name, state.forget(), false)
+        return setOnline(name, state.forget(), /* isOnline= */ false)
                 .setExpected(false)
                 .set(ORIGIN, "peer_update_callback");
     }
@@ -173,6 +178,9 @@ public final class SimulatedMembership {
         shutDown(host);
     }
 
+    /// Ends a clean shutdown: the host leaves the cluster and powers off.
+    ///
+    /// @param whenDone is not run if the host is the DC, because its transition ends with it
     void leave(NodeName name, Runnable whenDone) {
         time.after(
                 LEAVING,
@@ -254,6 +262,8 @@ public final class SimulatedMembership {
     }
 
     /// Fences a host after a delay. The fencing fails if the configuration has no fence device.
+    ///
+    /// @param whenEnded receives whether the fencing has worked
     void fence(NodeName target, String action, Consumer<Boolean> whenEnded) {
         time.after(
                 FENCING,
@@ -299,8 +309,9 @@ public final class SimulatedMembership {
         return booting.containsKey(host.name());
     }
 
+    /// Records an operator's confirmation that the host is off.
     void confirmOff(NodeName host) {
-        fencings.add(new PastFencing(host, FenceAction.OFF, Optional.empty(), time.now(), true));
+        fencings.add(new PastFencing(host, FenceAction.OFF, /* by= */ Optional.empty(), time.now(), /* worked= */ true));
         cibManager.change(host, it -> setDown(host, it));
         controller.changed();
     }

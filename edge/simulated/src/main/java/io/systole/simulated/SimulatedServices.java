@@ -41,6 +41,8 @@ public final class SimulatedServices {
     /// The VMs whose service will die in their next migration.
     private final Set<String> fragile = new HashSet<>();
 
+
+    /// The VMs whose service has died in a migration, until they are started again.
     private final Set<String> dead = new HashSet<>();
 
     /// The VMs whose service doesn't come up even after a start.
@@ -56,6 +58,8 @@ public final class SimulatedServices {
     private final Map<String, ServiceWait> awaited = new HashMap<>();
 
     private final SimulatedTime time;
+
+    /// Whether a run of the task of [#keepNotes] is scheduled already.
     private boolean isCopyDue;
 
     SimulatedServices(SimulatedCluster cluster, SimulatedTime time) {
@@ -126,7 +130,7 @@ public final class SimulatedServices {
     /// Returns how long the script makes the agent wait. Like the real script, it leaves a third of the operation's timeout
     /// unused, but at most 30 s.
     Duration delay(AgentCall call) {
-        Optional<ServiceCheck> check = check(call);
+        Optional<ServiceCheck> check = configuredCheck(call);
         if (check.isEmpty() || call.waitsInBackground()) return Duration.ZERO;
         Duration wanted = Duration.ZERO;
         if (call.is(Task.START))
@@ -141,7 +145,7 @@ public final class SimulatedServices {
                                 - Math.min(call.timeout().toMillis() / 3, 30_000)));
     }
 
-    private Optional<ServiceCheck> check(AgentCall call) {
+    private Optional<ServiceCheck> configuredCheck(AgentCall call) {
         return call.hasScript()
                 ? ServiceCheck.of(cluster.document(), call.resource())
                 : Optional.empty();
@@ -152,17 +156,22 @@ public final class SimulatedServices {
     /// @return false if the script fails the operation
     boolean run(AgentCall call, NodeName host) {
         String vm = call.resource();
+        // A monitor with a check level above 0 tests the service, even without a service check.
         if (call.level() > 0 && !isUp(vm)) {
-            if (call.hasScript()) note(vm, host, Occasion.MIGRATION, "the service is down");
+            if (call.hasScript()) noteFailure(vm, host, Occasion.MIGRATION, "the service is down");
             return false;
         }
-        if (check(call).isEmpty() || (call.is(Task.MONITOR) && !call.recurs())) return true;
+        boolean isProbe = call.is(Task.MONITOR) && !call.recurs();
+        if (configuredCheck(call).isEmpty() || isProbe) return true;
+        // The service is checked after a start and after a migration. Any other call leaves a
+        // background wait alone, and records a result only if it is the first or a success.
         if (call.waitsInBackground())
-            awaitInBackground(vm, host, check(call).orElseThrow().timeout());
+            awaitInBackground(vm, host, configuredCheck(call).orElseThrow().timeout());
         else if (call.is(Task.START)) check(vm, host, Occasion.START);
         else if (isAwaited(vm) && !arrived.contains(vm)) return true;
         else if (arrived.contains(vm)) check(vm, host, Occasion.MIGRATION);
         else if (!checked.contains(vm) || isUp(vm)) check(vm, host, Occasion.OTHER);
+        // A failed check fails only a recurring monitor, and only if a restart is wanted.
         return !call.recurs() || isUp(vm) || !asksForRestart(vm);
     }
 
@@ -199,6 +208,7 @@ public final class SimulatedServices {
                     }
                     if (runs) check(vm, wait.host(), Occasion.START);
                     awaited.remove(vm, wait);
+                    // A later start on the same host uses the same attribute, which must stay.
                     boolean isReplaced =
                             awaited.containsKey(vm) && awaited.get(vm).host().equals(wait.host());
                     if (!isReplaced && cluster.host(wait.host()).isUp())
@@ -233,11 +243,11 @@ public final class SimulatedServices {
             return Optional.empty();
         }
         String spec = ServiceCheck.of(cluster.document(), vm).orElseThrow().spec();
-        return Optional.of(note(vm, host, occasion, spec + ": " + REFUSED));
+        return Optional.of(noteFailure(vm, host, occasion, spec + ": " + REFUSED));
     }
 
-    private FailedCheck note(String vm, NodeName host, Occasion occasion, String output) {
-        var failure = new FailedCheck(vm, host, cluster.now(), occasion, true, output);
+    private FailedCheck noteFailure(String vm, NodeName host, Occasion occasion, String output) {
+        var failure = new FailedCheck(vm, host, cluster.now(), occasion, /* hasRun= */ true, output);
         change(FailedCheckNotes.with(cluster.document(), failure));
         return failure;
     }

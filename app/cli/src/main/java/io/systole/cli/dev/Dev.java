@@ -201,10 +201,10 @@ public final class Dev extends Command {
         if (isWatchedLive()) {
             var editor = new LineEditor(session.words());
             Thread.ofPlatform().daemon().start(() -> editor.read(keyboard));
-            return session.runInteractive(keyboard, false, editor::printAbove);
+            return session.runInteractive(keyboard, /* isScript= */ false, editor::printAbove);
         }
         Thread.ofVirtual().start(() -> readStandardInput(keyboard));
-        return session.runInteractive(keyboard, true, line -> out().println(line));
+        return session.runInteractive(keyboard, /* isScript= */ true, line -> out().println(line));
     }
 
     private void readStandardInput(DevSession.Keyboard keyboard) {

@@ -51,6 +51,7 @@ final class DevCluster {
         cluster.powerOn();
     }
 
+    /// Adds a sentence to the events that the user sees.
     void announce(String sentence) {
         operated.announce(sentence);
     }
@@ -90,6 +91,7 @@ final class DevCluster {
         followUp();
     }
 
+    /// Advances to this time event by event, so that the follow-up changes are made as soon as they are due.
     void runTo(Instant when) {
         cluster.runTo(now());
         followUp();
@@ -109,7 +111,7 @@ final class DevCluster {
         Optional<BalanceMove> move = dueMove();
         if (move.isEmpty()) return false;
         announce("Load balancing moves %s.".formatted(move.get().sentence()));
-        return change(_ -> move.get().in(operated.snapshot(), Optional.empty())).isAccepted();
+        return change(_ -> move.get().in(operated.snapshot(), /* remark= */ Optional.empty())).isAccepted();
     }
 
     private Optional<BalanceMove> dueMove() {
@@ -127,6 +129,7 @@ final class DevCluster {
         if (host.isEmpty()) return false;
         switch (view().host(host.get())) {
             case HostState.Empty _ -> {
+                // The host is empty twice: before its shutdown, and again after its boot.
                 if (rebooted.remove(host.get()))
                     change(document -> MaintenanceRun.worked(document, host.get(), now()));
                 else {
@@ -160,7 +163,8 @@ final class DevCluster {
         return WhyText.render(PlacementExplainer.why(operated.snapshot(), resource));
     }
 
-    /// Returns whether the cluster is idle, and will not act soon on its own.
+    /// Returns whether the cluster is idle, and will not act soon on its own. The scheduler's timer for its next run
+    /// (`recheck`) is ignored in the two cases in which that timer is always set.
     boolean isIdle() {
         return cluster.isIdle()
                 && view().isSettled()

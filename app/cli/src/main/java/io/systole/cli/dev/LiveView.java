@@ -55,6 +55,7 @@ final class LiveView implements View {
         lines.addAll(table.hosts());
         lines.add("");
         int terminal = height.getAsInt();
+        // Leave room for the events, the blank line before them, and the cursor's line.
         int room = terminal - lines.size() - MIN_EVENTS - 2;
         lines.addAll(table.vms(room));
         lines.add("");

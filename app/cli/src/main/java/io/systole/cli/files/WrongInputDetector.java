@@ -52,6 +52,7 @@ public final class WrongInputDetector {
                     file,
                     "this mail is encoded as quoted-printable",
                     "Save its text or attachment with a mail program.");
+        // A text that contains the start of a CIB is not a tool's output, whatever else it quotes.
         if (PastedCib.hasStart(file.bytes())) return Optional.empty();
         String head = text.substring(0, Math.min(HEAD, text.length()));
         return SIGNS.stream()
@@ -67,6 +68,6 @@ public final class WrongInputDetector {
     }
 
     private static Optional<Problem> problem(SearchResult.Text file, String what, String advice) {
-        return Optional.of(Problem.refusal(file.name(), 0, what, advice));
+        return Optional.of(Problem.refusal(file.name(), /* line= */ 0, what, advice));
     }
 }

@@ -75,7 +75,7 @@ final class MaintenanceActionCommand extends ClusterCommand {
             rest.lines(display.display()).forEach(out()::println);
             // Plan as if forced, because a failed precheck alone does not stop a run that has
             // begun.
-            Optional<String> obstacle = new RunPlan(rest.turns(), true).obstacle();
+            Optional<String> obstacle = new RunPlan(rest.turns(), /* isForced= */ true).obstacle();
             obstacle.ifPresent(out()::println);
             exitCode =
                     obstacle.isPresent()

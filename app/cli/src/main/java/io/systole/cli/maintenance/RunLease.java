@@ -13,11 +13,12 @@ final class RunLease implements AutoCloseable {
 
     RunLease(HostControl cluster) {
         this.cluster = cluster;
-        isHeld = cluster.leaseRun(true);
+        isHeld = cluster.leaseRun(/* isHeld= */ true);
         renewal = Thread.startVirtualThread(this::keepRenewing);
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
+    /// Whether the lease could be taken at the beginning.
     boolean isHeld() {
         return isHeld;
     }
@@ -34,7 +35,7 @@ final class RunLease implements AutoCloseable {
     }
 
     private synchronized void renew() {
-        if (!isClosed) cluster.leaseRun(true);
+        if (!isClosed) cluster.leaseRun(/* isHeld= */ true);
     }
 
     @Override
@@ -42,6 +43,6 @@ final class RunLease implements AutoCloseable {
         if (isClosed) return;
         isClosed = true;
         renewal.interrupt();
-        cluster.leaseRun(false);
+        cluster.leaseRun(/* isHeld= */ false);
     }
 }

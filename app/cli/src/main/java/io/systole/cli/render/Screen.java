@@ -14,6 +14,7 @@ public final class Screen {
     public static String filled(String text, int height) {
         List<String> lines = text.lines().toList();
         var screen = new StringBuilder(HOME);
+        // Leave one line for the count of omitted lines, and one for the cursor.
         int room = height - 2;
         for (String line : lines.subList(0, Math.min(lines.size(), room)))
             screen.append(line).append(CLEAR_LINE);

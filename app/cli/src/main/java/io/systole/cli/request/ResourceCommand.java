@@ -24,6 +24,7 @@ public final class ResourceCommand extends ClusterCommand {
             String... examples) {
         super(access);
         this.request = request;
+        // Only the commands that stop or start a VM have `--force`.
         if (List.of("start", "stop", "restart").contains(name)) change.withForcedLoss(options);
         describe(name, header, ExitCodes.CHANGE, examples);
     }

@@ -22,12 +22,15 @@ final class SchedulerFinishCommand extends SchedulerSubcommand {
                         "");
     }
 
+    /// Finishes the exchange, or with `--plan` only describes that. The parent prints the result and chooses the exit code.
     @Override
     public Integer call() {
+        // Finishing needs no consent, so the operation ignores its second argument, the approval.
+        // The command has no `--reason` either, so there is none to record in the CIB.
         return parent.execute(
                 this,
-                plan.isGiven() ? Approval.PLAN_ONLY : Approval.IF_HARMLESS,
-                Optional.empty(),
+                /* consent= */ plan.isGiven() ? Approval.PLAN_ONLY : Approval.IF_HARMLESS,
+                /* why= */ Optional.empty(),
                 (handover, _) -> plan.isGiven() ? handover.planFinish() : handover.finish());
     }
 }

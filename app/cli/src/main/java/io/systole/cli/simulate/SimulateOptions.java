@@ -91,6 +91,7 @@ final class SimulateOptions {
                 present);
     }
 
+    /// Returns the one CIB that the options name, and fails if they name none or several, or one that `-X` can't write to.
     String documentName() {
         var given = new ArrayList<String>();
         file.given().ifPresent(given::add);
@@ -143,6 +144,8 @@ final class SimulateOptions {
         return output.layout.isData();
     }
 
+    /// Returns whether the plan is also executed in simulation. It is, except in the format of `crm_simulate`, where an
+    /// option must ask for that.
     private Depth depth() {
         if (simulate.isGiven()
                 || inPlace.isGiven()

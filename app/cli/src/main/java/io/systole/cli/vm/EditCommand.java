@@ -98,6 +98,7 @@ final class EditCommand extends ClusterCommand {
         List<ConfiguredVm> vms = ConfiguredVm.among(hosts, guests, names.given());
         // A trivial call, which only finds out which hosts answer.
         hosts.survey(new Call(Verb.LOCATE, "/"));
+        // Only `--sync --from HOST` for a single VM can amount to an edit.
         if (sync.isGiven() && (vms.size() != 1 || from.given().isEmpty()))
             return sync(hosts, vms, readCopies(hosts, vms));
         ConfiguredVm vm = vms.getFirst();
@@ -124,6 +125,7 @@ final class EditCommand extends ClusterCommand {
         return from.given().map(it -> host(hosts.cluster, it));
     }
 
+    /// Reads the VMs' definition files from the hosts. It fails if the host to start from can't be reached.
     private DefinitionCopies readCopies(TargetHosts hosts, List<ConfiguredVm> vms) {
         for (ConfiguredVm vm : vms) {
             if (!vm.file().startsWith("/"))
@@ -152,6 +154,7 @@ final class EditCommand extends ClusterCommand {
         return vm.choose(copies, namedHost(hosts).filter(_ -> !isShared), force.isGiven());
     }
 
+    /// Returns the authoritative copy of the VM's definition, and fails if no host has one.
     private CopyChoice.Chosen current(TargetHosts hosts, ConfiguredVm vm, DefinitionCopies copies) {
         return choose(hosts, vm, copies.of(vm.file()), copies.isShared(vm.file()))
                 .orElseThrow(() ->
@@ -165,6 +168,7 @@ final class EditCommand extends ClusterCommand {
         return stateDirectory.given().map(it -> it.toAbsolutePath().normalize().toString());
     }
 
+    /// Returns the options that concern the TPM state and the UEFI variables.
     private StateOptions state() {
         var resets = new ArrayList<HostUse.Role>();
         if (resetTpm.isGiven()) resets.add(HostUse.Role.TPM_STATE);
@@ -201,6 +205,7 @@ final class EditCommand extends ClusterCommand {
                                 .flatMap(it -> LibvirtTakeover.sources(it, stateDirectory())));
         var update = new DefinitionUpdate(hosts, copies, storage, state());
         var differing = new ArrayList<String>();
+        // For each VM, the resources that provide the storage of a new state directory.
         var needs = new LinkedHashMap<String, List<String>>();
         definitions.forEach((vm, definition) -> {
             String origin = Objects.requireNonNull(chosen.get(vm)).host().value();
@@ -209,9 +214,9 @@ final class EditCommand extends ClusterCommand {
                     update.plan(
                             vm,
                             definition,
-                            Optional.of(definition),
+                            /* former= */ Optional.of(definition),
                             origin,
-                            force.isGiven() && !names.given().isEmpty());
+                            /* acceptsOutdated= */ force.isGiven() && !names.given().isEmpty());
             if (result.isChanged()) differing.add(vm.id());
             if (result.isChanged() && stateDirectory.given().isPresent())
                 needs.put(vm.id(), result.storage());
@@ -229,6 +234,7 @@ final class EditCommand extends ClusterCommand {
                 vm.host()
                         .map(copies.of(vm.file())::get)
                         .filter(it -> !it.digest().equals(chosen.copy().digest()));
+        // `own` is the differing copy on the guest's host. A copy edited by hand has no version.
         if (own.isEmpty() || chosen.copy().version().isPresent())
             return sync(hosts, List.of(vm), copies);
         var edit = new DefinitionEdit(hosts, vm, own, force.isGiven());
@@ -267,6 +273,7 @@ final class EditCommand extends ClusterCommand {
         }
     }
 
+    /// Makes the text of the file `source` the new definition. If nothing changes, the copies are only made equal.
     private int replace(TargetHosts hosts, ConfiguredVm vm, Path source, DefinitionCopies copies)
             throws InterruptedException {
         String text = DefinitionLoader.read(source);
@@ -291,6 +298,7 @@ final class EditCommand extends ClusterCommand {
                 file.given().map(Path::toString).orElse("the editor"));
     }
 
+    /// Writes the running guest's changes into the definition, for `--from-guest`.
     private int adoptFromGuest(TargetHosts hosts, ConfiguredVm vm, DefinitionCopies copies)
             throws InterruptedException {
         DefinitionCopy before = current(hosts, vm, copies).copy();
@@ -301,6 +309,9 @@ final class EditCommand extends ClusterCommand {
         return run(hosts, edit, adopted, copies, "the running guest");
     }
 
+    /// Checks an edit, and submits it.
+    ///
+    /// @param origin where the new text comes from, as the plan shows it
     private int run(
             TargetHosts hosts,
             DefinitionEdit edit,
@@ -316,6 +327,7 @@ final class EditCommand extends ClusterCommand {
         return run(hosts, edit.request(wanted, storage, update, origin), update);
     }
 
+    /// Submits the request, and writes the files on the hosts once the CIB has been changed.
     private int run(TargetHosts hosts, Request request, DefinitionUpdate update)
             throws InterruptedException {
         return new RequestExecution(hosts.cluster, change, this)

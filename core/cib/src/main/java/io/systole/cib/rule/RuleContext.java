@@ -42,12 +42,12 @@ public record RuleContext(
     public static RuleContext at(Instant now, Changes changes) {
         return new RuleContext(
                 now,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Map.of(),
-                Map.of(),
-                List.of(),
+                /* node= */ Optional.empty(),
+                /* agent= */ Optional.empty(),
+                /* operation= */ Optional.empty(),
+                /* parameters= */ Map.of(),
+                /* meta= */ Map.of(),
+                /* submatches= */ List.of(),
                 changes);
     }
 

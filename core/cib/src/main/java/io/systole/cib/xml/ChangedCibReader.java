@@ -40,7 +40,7 @@ final class ChangedCibReader {
                                 known.mentionsUnfencing()),
                         changed.status(),
                         original.pacemaker(),
-                        false));
+                        /* hasReferences= */ false));
     }
 
     /// Returns the sections that a copy may share. Elements are equal only to themselves, so comparing them costs nothing.

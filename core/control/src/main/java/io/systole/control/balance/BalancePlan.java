@@ -19,7 +19,7 @@ public record BalancePlan(
     ///
     /// @param moved VMs that have been moved already
     public static BalancePlan of(ClusterView view, int mostMoves, Set<String> moved) {
-        return BalancePlanner.plan(view, false, mostMoves, moved);
+        return BalancePlanner.plan(view, /* isAutomatic= */ false, mostMoves, moved);
     }
 
     public List<String> lines() {
@@ -29,8 +29,8 @@ public record BalancePlan(
                         ? "Nothing to move."
                         : ImpactText.count(
                                 moves.stream().mapToLong(it -> 1L + it.companions().size()).sum(),
-                                0,
-                                0));
+                                /* outages= */ 0,
+                                /* doubts= */ 0));
         moves.forEach(it -> lines.add("  " + it.sentence()));
         lines.addAll(notes);
         return lines;

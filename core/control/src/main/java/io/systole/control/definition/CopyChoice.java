@@ -59,11 +59,13 @@ public sealed interface CopyChoice {
         // A version that the CIB does not know may name an image that the guest has abandoned.
         Predicate<Chosen> isRecorded =
                 it -> current.isPresent() && it.copy.version().equals(current);
-        Chosen first = all.getFirst();
+        // So if the VM's host has the version that the CIB names, only an operator may replace it.
+        Chosen onVmHost = all.getFirst();
         if (named.isEmpty()
-                && isRecorded.test(first)
-                && !first.copy.digest().equals(chosen.copy.digest()))
-            return new Conflict(first.host, chosen.host);
+                && isRecorded.test(onVmHost)
+                && !onVmHost.copy.digest().equals(chosen.copy.digest()))
+            return new Conflict(onVmHost.host, chosen.host);
+        // An older version may replace the newest only if the CIB names it.
         if (isVersioned.test(chosen)
                 && !isRecorded.test(chosen)
                 && !chosen.copy.digest().equals(newest.orElseThrow().copy.digest()))
@@ -78,6 +80,7 @@ public sealed interface CopyChoice {
             if (isLater || (current.isPresent() && !isVersioned.test(other)))
                 return new Conflict(chosen.host, other.host);
         }
+        // The CIB names a version that no reachable host has, and whose content is different.
         boolean isOutdated =
                 isVersioned.test(chosen)
                         && current.filter(it ->

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 /// @param uuid       empty if it has none
 /// @param parameters what the resource agent needs for this guest, beside the path of the definition
 /// @param memory     in MiB
+/// @param uses       what the guest needs of its host, such as disks and bridges
+/// @param obstacles  what prevents, or may prevent, a live migration
 /// @param unchecked  the elements that refer to something on the host, and that the parser does not understand
+/// @param stateCopy  where the TPM state and UEFI variables are saved, if they are
 /// @param isTpmKept  whether libvirt keeps the state of the TPM when the domain stops
 public record Definition(
         Kind kind,
@@ -51,7 +54,7 @@ public record Definition(
                 DomainFact.Fact.DEFINED) {
             @Override
             ParseResult parse(String text) {
-                return DomainXml.parse(text, true);
+                return DomainXml.parse(text, /* isForAgent= */ true);
             }
 
             @Override
@@ -173,6 +176,7 @@ public record Definition(
     }
 
     public static ParseResult parse(Kind kind, String text) {
+        // U+FFFD stands for bytes that could not be decoded.
         int undecoded = text.indexOf('\uFFFD');
         if (undecoded >= 0) return new Invalid(lineAt(text, undecoded), "this is not UTF-8");
         return kind.parse(text);
@@ -181,7 +185,7 @@ public record Definition(
     /// Parses the XML that libvirt reports for a domain. No resource agent reads this XML, so unlike a definition file it may
     /// have further `<name>` elements in its metadata.
     public static ParseResult ofGuest(String text) {
-        return DomainXml.parse(text, false);
+        return DomainXml.parse(text, /* isForAgent= */ false);
     }
 
     /// Returns whether a domain can have this name. The agents pass it unquoted through a shell, and the hypervisors would

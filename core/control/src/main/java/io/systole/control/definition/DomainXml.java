@@ -55,13 +55,13 @@ final class DomainXml {
                 name.get().text(),
                 uuid,
                 Map.of("hypervisor", hypervisor(domain)),
-                bytes.getAsLong() >> 20,
+                /* memory= */ bytes.getAsLong() >> 20,
                 Integer.parseInt(cpus),
                 uses.uses(),
                 uses.obstacles(),
                 uses.unchecked(),
                 StateCopy.in(domain),
-                tpmBackends(domain)
+                /* isTpmKept= */ tpmBackends(domain)
                         .allMatch(it -> it.attribute("persistent_state", "").equals("yes")));
     }
 
@@ -76,6 +76,7 @@ final class DomainXml {
         return OptionalLong.of((long) (Long.parseLong(size.text().strip()) * factor));
     }
 
+    /// Returns the number of CPUs with which the guest starts, as written.
     static String cpus(Element domain) {
         return domain.child("vcpu")
                 .map(it -> it.attribute("current", it.text()).strip())

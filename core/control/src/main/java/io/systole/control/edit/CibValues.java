@@ -47,6 +47,7 @@ public final class CibValues {
                 .findFirst();
     }
 
+    /// Sets a cluster option in the first block of options, which is created if there is none.
     public static Element withOption(Element document, String name, String value) {
         return changingSection(
                 document,
@@ -180,7 +181,8 @@ public final class CibValues {
                 || LenientParser.integer(value).orElse(0) > 0;
     }
 
-    /// Returns whether the node has left the cluster in an orderly way, or was fenced.
+    /// Returns whether the node has left the cluster in an orderly way, or was fenced. Pacemaker records that as
+    /// `expected=down`. An offline remote node counts as having left if no resource is recorded as active on it.
     public static boolean hasLeft(Element document, NodeName host) {
         if (isOnline(document, host)) return false;
         return isRemote(document, host)

@@ -29,6 +29,7 @@ final class DowntimeTracker {
 
     private record Place(String resource, NodeName host) {}
 
+    /// The downtimes that have not ended, by resource.
     private final Map<String, Downtime> open = new LinkedHashMap<>();
     private final List<Downtime> ended = new ArrayList<>();
 
@@ -54,6 +55,7 @@ final class DowntimeTracker {
     /// Begins a downtime for each resource that ran only on a host that was lost or fenced.
     void follow(HostEvent event) {
         event.resources().forEach(resource -> hostsOf(resource).add(event.host()));
+        // The event lists no clones, so after a loss or fencing all resources leave the host.
         boolean gone = event.what() == HostEvent.Kind.LOST || event.what() == HostEvent.Kind.FENCED;
         for (String resource : gone ? List.copyOf(hostsByResource.keySet()) : event.resources())
             leave(resource, event.host(), Cause.LOST, event.at());
@@ -71,9 +73,9 @@ final class DowntimeTracker {
     Optional<Down> follow(PastOperation operation) {
         String resource = operation.resource();
         NodeName host = operation.host();
-        Optional<Downtime> known = Optional.ofNullable(open.get(resource));
+        Optional<Downtime> openDowntime = Optional.ofNullable(open.get(resource));
         // A migration shows where the resource runs, if nothing else has shown it.
-        if (operation.is(Task.MIGRATE_TO) && known.isEmpty() && hostsOf(resource).isEmpty())
+        if (operation.is(Task.MIGRATE_TO) && openDowntime.isEmpty() && hostsOf(resource).isEmpty())
             hostsOf(resource).add(host);
         if (operation.is(Task.START)) startsTried.add(resource);
         if (operation.hasSucceeded()) withoutDefinition.remove(new Place(resource, host));
@@ -100,10 +102,10 @@ final class DowntimeTracker {
             // A start's result may be lost with a controller. A resource that is found without any
             // start was not down: it was a false alarm, or a lost host is back.
             boolean wasDown = startsTried.remove(resource);
-            known.filter(it -> wasDown || it.cause() == Cause.STOPPED)
+            openDowntime.filter(it -> wasDown || it.cause() == Cause.STOPPED)
                     .ifPresent(it -> ended.add(it.endedBy(operation)));
         }
-        return known.filter(_ -> operation.is(Task.START))
+        return openDowntime.filter(_ -> operation.is(Task.START))
                 .map(it ->
                         new Down(
                                 it.from(),

@@ -18,6 +18,8 @@ final class FailedCheckTracker {
     record News(List<FailedCheck> failed, List<String> ended) {}
 
     private final Map<String, Instant> latestFailureByVm = new HashMap<>();
+
+    /// The configuration of the previous CIB. While it stays the same object, the notes need not be read again.
     private Element configuration;
 
     /// The failed checks that the latest CIB notes in meta-attributes.
@@ -52,6 +54,7 @@ final class FailedCheckTracker {
         return new News(failed, ended);
     }
 
+    /// Records the failure as its VM's latest, and returns true, unless one at least as late is known.
     private boolean rememberIfNew(FailedCheck check) {
         if (!check.at().isAfter(latestFailureByVm.getOrDefault(check.resource(), Instant.MIN)))
             return false;

@@ -35,8 +35,8 @@ public record PastDecision(
                 .or(() -> isNew ? ofRequest : Optional.empty());
     }
 
-    /// Returns the cause of a movement, if a comparison of the CIBs shows it, such as a host that has joined. The scheduler can't
-    /// find such a cause, because it sees only one CIB.
+    /// Returns the event that has caused a movement, if a comparison of the CIBs shows it, such as a host that has joined.
+    /// The scheduler can't find such a cause, because it sees only one CIB.
     Optional<String> occasion(Movement movement) {
         if (movement.isAfterLoss()) return movement.from().map(host -> host + " went down");
         // A resource that is stopped on request would have stopped without a drain, too.
@@ -45,6 +45,7 @@ public record PastDecision(
             return movement.from()
                     .filter(host -> Drain.isOn(before, host))
                     .map(host -> host + " is drained");
+        // The movement is a start.
         NodeName host = movement.to().orElseThrow();
         if (!ResourceSettings.ids(previous).contains(InstanceName.base(movement.resource())))
             return Optional.of("it was added to the configuration");

@@ -30,8 +30,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /// The part of the root helper that fetches copies of VM definitions from other hosts, and pushes new versions to them. A copy is
-/// written only if it [DefinitionCopy#supersedes] the existing one. So a caller that names a wrong version can prevent a write,
-/// but can't force one.
+/// written only if it [DefinitionCopy#supersedes] the existing one: Systole has written both, and the new one is not older.
+/// So a caller that names a wrong version can prevent a write, but can't force one.
 ///
 /// @param all all hosts of the cluster
 public record CopyExchange(
@@ -56,6 +56,8 @@ public record CopyExchange(
         return vm.definition().orElse("");
     }
 
+    /// Compares this host's copy with the version that the CIB names. Whether the file is on shared storage is looked up
+    /// only for a copy that is not current.
     public CopyReport report(Guest vm, DefinitionVersion current) throws IOException {
         Optional<DefinitionCopy> copy = thisHost.copy(vm);
         CopyReport.State state = CopyReport.State.of(copy, current);
@@ -106,7 +108,9 @@ public record CopyExchange(
         return List.copyOf(errors);
     }
 
-    /// See [DefinitionHelper#compareImages].
+    /// Compares the disk images in this host's copy with those in the copy of a *witness*: the first of these hosts that
+    /// has `current` or a later version. Returns the disks that differ. It returns none under a hypervisor whose changes of
+    /// images Systole does not follow.
     ///
     /// @throws IOException if a witness that might have the version can't be read
     public List<OutdatedDisk> compareImages(
@@ -140,7 +144,10 @@ public record CopyExchange(
     }
 
     /// Writes the next version of the definition on this host and the others. In that version, `devices` have the images that the
-    /// running guest uses.
+    /// running guest uses. The result names the hosts that still lack the version; with a file on shared storage there are
+    /// none.
+    ///
+    /// @param others the other hosts to fetch from and push to
     public NewVersion follow(
             Guest vm,
             DefinitionVersion current,
@@ -182,6 +189,7 @@ public record CopyExchange(
         return new NewVersion(next.version().orElseThrow(), lacking);
     }
 
+    /// Replaces the host's copy if it has one that `next` supersedes, and returns whether that was done.
     private boolean push(DefinitionCopy next, String file, NodeName host) {
         return DefinitionCopy.of(read(host, file))
                 .filter(next::supersedes)

@@ -32,10 +32,14 @@ public record MissedPrecheck(
         REPORTS_UNREADABLE,
         NO_REPORT,
         LATE,
+        /// The request to repeat the prechecks could not be published.
         NOT_ASKED,
+        /// The host's `systoled` has ended just now, and may be restarting.
         RESTARTING,
         ENDED,
+        /// The host's report was too long, and has been cut off.
         TRUNCATED,
+        /// An error has prevented the check of the VM's files.
         FILES,
         /// The cluster has yet to start the VM's storage or network on the host.
         NOT_READY,
@@ -47,7 +51,7 @@ public record MissedPrecheck(
     public record Warning(Reason reason, String sentence, String advice) {}
 
     public static MissedPrecheck of(Reason reason, NodeName host, String detail) {
-        return new MissedPrecheck(reason, Optional.of(host), List.of(), Optional.empty(), detail);
+        return new MissedPrecheck(reason, Optional.of(host), /* resources= */ List.of(), /* target= */ Optional.empty(), detail);
     }
 
     /// Returns whether this missed precheck affects a migration. A precheck missed on the source counts, too, because the

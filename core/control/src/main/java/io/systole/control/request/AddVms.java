@@ -58,7 +58,8 @@ public record AddVms(
     /// Adds a history in which a probe has found the VM running on its host. The digest matches the parameters, so that the
     /// scheduler sees no change that would need a restart.
     private static Element withProbe(Element document, NewVm vm, Map<String, String> parameters) {
-        String digest = ParameterDigest.of(ParameterDigest.parametersAmong(parameters, false));
+        String digest = ParameterDigest.of(ParameterDigest.parametersAmong(parameters, /* recurring= */ false));
+        // The transition key is a dummy, except for its third field: the expected exit code, 0.
         Element probe =
                 Element.of(
                                 "lrm_rsc_op",
@@ -88,6 +89,7 @@ public record AddVms(
         return document.changingChild("status", it -> it.replacing(host, probed));
     }
 
+    /// Returns the VMs that the CIB does not have yet.
     private List<NewVm> missing(Element document) {
         List<String> known = ResourceSettings.ids(document);
         return vms.stream().filter(it -> !known.contains(it.id())).toList();

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// The request of `systole check`, which sets or removes the [ServiceCheck] of a VM.
+///
+/// @param check the new check; empty to remove the present one
 public record CheckService(String resource, Optional<ServiceCheck> check)
         implements ResourceRequest {
 
@@ -80,7 +82,7 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
 
     @Override
     public Progress progress(ClusterView view) {
-        if (!view.isSettled(resource)) return new Progress.UnderWay("");
+        if (!view.isSettled(resource)) return new Progress.UnderWay(/* note= */ "");
         return new Progress.Done(
                 check.map(it -> "%s is checked by %s.".formatted(resource, it.spec()))
                         .orElse(resource + " is no longer checked."));

@@ -111,6 +111,6 @@ public sealed interface Request
     String command();
 
     static DrainHosts drain(NodeName host) {
-        return new DrainHosts(List.of(host), Optional.empty());
+        return new DrainHosts(List.of(host), /* reason= */ Optional.empty());
     }
 }

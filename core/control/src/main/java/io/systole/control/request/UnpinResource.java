@@ -27,7 +27,7 @@ public record UnpinResource(String resource) implements ResourceRequest {
         return view.isSettled(resource)
                 ? new Progress.Done(
                         "%s may run on any host that the other rules allow.".formatted(resource))
-                : new Progress.UnderWay("");
+                : new Progress.UnderWay(/* note= */ "");
     }
 
     @Override

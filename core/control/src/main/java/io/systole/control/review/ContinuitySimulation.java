@@ -20,6 +20,8 @@ import java.util.Set;
 /// often only probes or monitors, so the following transitions are simulated too. Each simulated operation succeeds.
 final class ContinuitySimulation {
 
+    /// @param interrupted the resources with an outage in any of the transitions
+    /// @param held the resources that are still held after the last one
     private record Result(Set<String> interrupted, Set<String> held) {}
 
     private final Schedule.Input input;
@@ -33,6 +35,8 @@ final class ContinuitySimulation {
 
     /// Returns what `continuity` would have done to a resource that was interrupted.
     ContinuityOutcome of(String resource, InterruptionOrigin origin) {
+        // `continuity` avoids a restart for changed parameters only with `on-change=keep`, so that
+        // setting is assumed.
         Result result =
                 results.computeIfAbsent(
                         origin.trigger() == InterruptionTrigger.DEFINITION_CHANGED,
@@ -49,6 +53,7 @@ final class ContinuitySimulation {
         return new ContinuityOutcome(isHeld ? Verdict.HELD : Verdict.GOES_ON, assumption);
     }
 
+    /// Returns what the simulation takes for granted about the *origin*: the resource at which the interruption began.
     private static Optional<Assumption> assumption(InterruptionTrigger trigger) {
         return switch (trigger) {
             case MIGRATION_FAILED, MIGRATION_CUT_SHORT ->

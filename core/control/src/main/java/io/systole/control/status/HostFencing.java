@@ -66,7 +66,7 @@ public record HostFencing(
             List<String> unconfirmed =
                     devices.stream()
                             .filter(it ->
-                                    queried.contains(it) && failure(snapshot, it, states).isEmpty())
+                                    queried.contains(it) && deviceFailure(snapshot, it, states).isEmpty())
                             .toList();
             Optional<String> unknown = Optional.empty();
             if (!unconfirmed.isEmpty())
@@ -80,7 +80,7 @@ public record HostFencing(
                                             "The fencer can't be asked which devices reach %s (%s)."
                                                     .formatted(host, cause));
                 }
-            hosts.add(of(snapshot, host, devices, states, past, bans, unknown));
+            hosts.add(assess(snapshot, host, devices, states, past, bans, unknown));
         }
         return List.copyOf(hosts);
     }
@@ -93,18 +93,23 @@ public record HostFencing(
         var bans = FenceDevices.bans(snapshot);
         return snapshot.hosts().stream()
                 .map(host ->
-                        of(
+                        assess(
                                 snapshot,
                                 host,
                                 FenceDevices.reaching(snapshot.document(), host),
                                 states,
                                 past,
                                 bans,
-                                Optional.empty()))
+                                /* unknownDevices= */ Optional.empty()))
                 .toList();
     }
 
-    private static HostFencing of(
+    /// Assesses one host.
+    ///
+    /// @param reaching the devices that can reach the host
+    /// @param bans tests whether a device is banned from a host, so that this host can't use it
+    /// @param unknownDevices why the fencer could not confirm `reaching`
+    private static HostFencing assess(
             Snapshot snapshot,
             NodeName host,
             List<String> reaching,
@@ -148,8 +153,8 @@ public record HostFencing(
                     level.stream()
                             .flatMap(device ->
                                     devices.contains(device)
-                                            ? failure(snapshot, device, states)
-                                                    .or(() -> ban(snapshot, host, device, bans))
+                                            ? deviceFailure(snapshot, device, states)
+                                                    .or(() -> banProblem(snapshot, host, device, bans))
                                                     .stream()
                                             : Stream.of(
                                                     new FencingTrouble(
@@ -186,13 +191,13 @@ public record HostFencing(
     }
 
     /// Returns the problem if the device has failed and has not been started since.
-    private static Optional<FencingTrouble> failure(
+    private static Optional<FencingTrouble> deviceFailure(
             Snapshot snapshot, String device, List<PrimitiveState> states) {
-        var copies = states.stream().filter(it -> it.id().equals(device)).toList();
-        if (copies.stream()
+        var instances = states.stream().filter(it -> it.id().equals(device)).toList();
+        if (instances.stream()
                 .anyMatch(it -> !it.nodes().isEmpty() && !it.failed() && it.pending().isEmpty()))
             return Optional.empty();
-        return copies.stream()
+        return instances.stream()
                 .flatMap(it -> it.failures().stream())
                 .findFirst()
                 .map(it ->
@@ -206,7 +211,7 @@ public record HostFencing(
     }
 
     /// Returns the problem if no other host that is online may use the device to fence this host.
-    private static Optional<FencingTrouble> ban(
+    private static Optional<FencingTrouble> banProblem(
             Snapshot snapshot, NodeName host, String device, BiPredicate<String, NodeName> bans) {
         List<NodeName> others =
                 snapshot.clusterNodes().stream()
@@ -223,7 +228,8 @@ public record HostFencing(
                                 NextStep.Known.FENCE_STATUS.with()));
     }
 
-    /// Returns the problem if the last attempt has failed. An operator's confirmation says nothing about the devices.
+    /// Returns the problem if the last attempt has failed. Successes that are no proof of working devices are skipped: an
+    /// operator's confirmation, and an unfencing.
     private static Optional<FencingTrouble> attemptProblem(
             NodeName host, List<String> devices, List<PastFencing> attempts) {
         return attempts.stream()

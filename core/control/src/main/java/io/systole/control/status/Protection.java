@@ -51,9 +51,9 @@ public record Protection(
                 Urgency.USUAL,
                 reason,
                 Optional.of(remedy),
-                Optional.empty(),
-                List.of(),
-                List.of());
+                /* command= */ Optional.empty(),
+                /* mayLose= */ List.of(),
+                /* unknown= */ List.of());
     }
 
     static Protection atRisk(String reason, String lead, NextStep next) {

@@ -74,6 +74,7 @@ public final class FenceDevices {
                 .toList();
     }
 
+    /// Whether a level of the topology applies to the host: by its name, by a pattern, or by a node attribute.
     private static boolean isFor(Element level, Element document, NodeName host) {
         try {
             return host.isSame(level.attribute("target", ""))
@@ -129,6 +130,7 @@ public final class FenceDevices {
         return CibValues.option(document, name).isPresent() ? name : "stonith-enabled";
     }
 
+    /// Returns the name by which the DC's version of Pacemaker knows the option.
     private static String nameInUse(Element document, String name) {
         var version =
                 CibValues.option(document, "dc-version")
@@ -144,6 +146,7 @@ public final class FenceDevices {
                 .toList();
     }
 
+    /// Returns the resource with the agent and the settings of its template, if it has one. Its own settings come first.
     private static Element withTemplate(Element document, Element resource) {
         return resource.attribute("template")
                 .flatMap(id ->

@@ -36,6 +36,9 @@ public final class StorageResources {
     private final List<Mount> mounts = new ArrayList<>();
     private final List<Devices> devices = new ArrayList<>();
 
+    /// Reads the storage resources of the CIB.
+    ///
+    /// @param host the host for which their parameters are evaluated
     public StorageResources(Snapshot cluster, NodeName host) {
         for (Element top : CibValues.entries(cluster.document(), "resources").toList())
             for (Element primitive :
@@ -159,13 +162,14 @@ public final class StorageResources {
             return resource(path).isPresent() || locate(path).isSharedFileSystem();
         }
 
-        /// Returns whether another host would find other content under this name.
+        /// Returns whether another host would find other content under this name. A device counts as local only if the
+        /// kernel has assigned its name.
         public boolean isLocal(String path) {
             return !isShared(path) && (!locate(path).isDevice() || path.matches(KERNEL_NAMES));
         }
 
         /// Returns whether a TPM or UEFI state file is local. A file in the directory of one of the VM's disks does not count,
-        /// because it is as safe as that disk.
+        /// because it is as safe as that disk. Disks below `/dev` or directly in `/` have no such directory.
         public boolean isLocal(HostUse state, Definition domain) {
             return isLocal(state.source())
                     && domain.uses().stream()

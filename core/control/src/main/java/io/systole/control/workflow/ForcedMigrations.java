@@ -40,6 +40,8 @@ public final class ForcedMigrations {
     }
 
     /// Returns the defects of other hosts that may keep VMs on the drained `hosts`.
+    ///
+    /// @param stays the resources that the drain's plan holds where they run
     public static List<MigrationProblem> ofDrain(
             Snapshot draining, List<HeldResource> stays, List<NodeName> hosts) {
         var held =
@@ -47,7 +49,7 @@ public final class ForcedMigrations {
                         .filter(it -> hosts.contains(it.node()))
                         .map(HeldResource::resource)
                         .toList();
-        return obstacles(draining, held, List.of());
+        return obstacles(draining, held, /* targets= */ List.of());
     }
 
     /// Returns the CIB in which these problems are overridden.
@@ -70,12 +72,14 @@ public final class ForcedMigrations {
         return document;
     }
 
+    /// Whether any host lists a forced VM.
     static boolean exist(Element document) {
         return CibValues.clusterNodes(document).keySet().stream()
                 .anyMatch(it -> !forcedVms(document, it).isEmpty());
     }
 
-    /// Returns the CIB without the attributes of requests that have ended, if there are any.
+    /// Returns the CIB without the attributes of requests that have ended. Empty if there are none, or if a change would
+    /// disturb running operations now.
     static Optional<Element> due(ClusterView view) {
         return Optional.of(withoutEnded(view, view.document()))
                 .filter(it -> it != view.document() && view.allowsChange());
@@ -96,6 +100,7 @@ public final class ForcedMigrations {
         return document;
     }
 
+    /// Whether the VM still runs on the host, and a drain or a migration request wants it elsewhere.
     private static boolean isAskedToLeave(
             ClusterView view, Element document, String vm, NodeName host) {
         return view.parts(vm).stream().anyMatch(it -> it.nodes().contains(host))

@@ -14,9 +14,10 @@ import java.util.TreeMap;
 /// A failure of a recurring monitor that does not count until a repetition confirms it. Meanwhile the resource counts as healthy.
 /// Such a failure is also called an alarm.
 ///
-/// To repeat the check, the resource's recurring monitors are started again. A probe would check less. This includes monitors
-/// that have not failed, because the history keeps the failure of only one monitor. The scheduler keeps no state between plans,
-/// so the progress is encoded as a note in the step numbers of these monitors, which the controller records with their results.
+/// To repeat the check, the resource's recurring monitors are started again, because a probe would check less. Even
+/// monitors that have not failed are started again, because the history keeps the failure of only one monitor. The
+/// scheduler keeps no state between plans, so the progress is encoded as a note in the step numbers of these monitors,
+/// which the controller records with their results.
 ///
 /// @param since    when the stage was reached
 /// @param failures the entries that must not count, oldest first; none once they are cleared
@@ -48,6 +49,8 @@ public record UnconfirmedFailure(
         PAST
     }
 
+    /// A recurring monitor to start again, with the note for its step number.
+    ///
     /// @param failCount the name of the node attribute in which Pacemaker counts the monitor's failures
     public record Monitor(
             Interval interval, int expectedExitCode, String failCount, Note.MonitorRetry note) {}

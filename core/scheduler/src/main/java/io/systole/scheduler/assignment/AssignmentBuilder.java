@@ -56,13 +56,24 @@ final class AssignmentBuilder implements PromotionBuilder {
     private final BitSet managed = new BitSet();
     private final BitSet blocked = new BitSet();
     private final @Nullable Node[] nodes;
+
+    /// The node on which capacity is reserved for a resource that is not placed yet. See [#reserve].
     private final @Nullable Node[] reservations;
+
+    /// The score that the chosen node had when the resource was placed. The resource's scores may change afterwards.
     private final Score[] scoresWhenPlaced;
+
     private final Role[] currentRoles;
     private final Role[] nextRoles;
     private final int[] priorities;
+
+    /// A cache of the capacity that each primitive needs.
     private final @Nullable Utilization[] needs;
+
+    /// The children of each resource. The choice of roles sorts the instances of a promotable clone.
     private final List<List<Resource>> children = new ArrayList<>();
+
+    // What is recorded for the explanation of the plan.
     private final List<ScoreLine> scoreLines = new ArrayList<>();
     private final List<UtilizationLine> utilizationLines = new ArrayList<>();
     private final Map<Primitive, SkippedMove> skippedMoves = new LinkedHashMap<>();
@@ -166,11 +177,14 @@ final class AssignmentBuilder implements PromotionBuilder {
         return priorities[resource.index()];
     }
 
+    /// Whether the resource, or a part of it, has a fixed placement: a hold or a directed move.
     @Override
     public boolean isHeld(Resource resource) {
         return initialScores.holds().affects(resource);
     }
 
+    /// Whether the resource, or a part of it, has a hold. Unlike a directed move, a hold fixes the role as well as the
+    /// node.
     @Override
     public boolean keepsRole(Resource resource) {
         return isHeld(resource)
@@ -187,6 +201,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         Role role = situation.of(resource).role();
         if (role == Role.PROMOTED && hold instanceof Hold) decideRole(resource, role);
         else if (nextRole(resource) == Role.STOPPED) decideRole(resource, Role.UNKNOWN);
+        // If the resource is the connection to a remote node, that node counts as connected.
         resource.remoteNode()
                 .ifPresent(remote ->
                         loads.connectionPlaced(remote, Optional.of(hold.node()), Role.STARTED));
@@ -305,6 +320,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         scoreLines.add(line);
     }
 
+    /// Records a move that is left out, so that the resource stays where it is.
     void note(Primitive staying, SkippedMove move) {
         skippedMoves.putIfAbsent(staying, move);
     }
@@ -332,7 +348,8 @@ final class AssignmentBuilder implements PromotionBuilder {
         place(resource, node, scores(resource).of(node));
     }
 
-    /// Places the resource regardless of its scores, because it has to stay on this node.
+    /// Places the resource regardless of its scores, because it has to stay on this node. The node's own score stands in
+    /// for the resource's.
     void leaveOn(Node node, Primitive resource) {
         place(resource, node, loads.of(node).recordScore());
     }
@@ -347,7 +364,8 @@ final class AssignmentBuilder implements PromotionBuilder {
         utilizationLines.add(new UtilizationLine.Taken(resource, node, need));
     }
 
-    /// Decides that the resource gets no node. A resource with a fixed placement keeps its node instead.
+    /// Decides that the resource gets no node. A resource with a fixed placement keeps its node instead. A tentative
+    /// placement may be taken back, so only a final one decides that the resource stops.
     void placeNowhere(Primitive resource, AssignmentMode mode) {
         if (isHeld(resource)) return;
         unplace(resource);
@@ -372,6 +390,9 @@ final class AssignmentBuilder implements PromotionBuilder {
         }
     }
 
+    /// Returns the immutable result.
+    ///
+    /// @param preferencesComplete false if there were too many paths of colocations to follow them all
     Assignment freeze(List<Resource> topLevel, boolean preferencesComplete) {
         var placements = new ArrayList<ResourcePlacement>();
         for (Resource resource : inventory.all()) {
@@ -400,7 +421,8 @@ final class AssignmentBuilder implements PromotionBuilder {
                 preferencesComplete);
     }
 
-    /// With `no-quorum-policy=demote`, nothing is promoted without quorum.
+    /// Returns the next role for the result. With `no-quorum-policy=demote` and no quorum, a running instance is not
+    /// promoted, unless it has `requires=nothing`.
     private Role finalRole(Resource resource) {
         Role next = nextRoles[resource.index()];
         boolean mustBeDemoted =

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// Proposes fixed placements and bans for alternative plans, when a plan leaves a resource without enough capacity.
-/// `ReplanningLoop` plans with each proposal, and keeps the new plan if it costs less.
+/// `ReplanningLoop` plans with each proposal, and keeps the new plan if it costs less. *Room* is the free utilization
+/// capacity of a node.
 public final class RoomCandidates {
     private final HoldPlanner planner;
 
@@ -30,7 +31,7 @@ public final class RoomCandidates {
     public Holds withRoomForStopped(ImpactAnalysis analysis) {
         var review = planner.review(analysis);
         var nodes = new AvailableNodes(review);
-        return review.holds().with(new RoomByMigration(review, nodes).forStopped(), List.of());
+        return review.holds().with(new RoomByMigration(review, nodes).forStopped(), /* moreBans= */ List.of());
     }
 
     /// Returns the present holds. If a service would be stopped because other resources take its room, adds fixed placements that
@@ -48,7 +49,8 @@ public final class RoomCandidates {
                         .map(Interruption::resource)
                         .toList();
         if (crowdedOut.isEmpty()) return assignment.holds();
-        var purpose = new DirectedMove.Spares(crowdedOut.getFirst(), true);
+        // A directed move to the resource's own node keeps it there. The purpose is for `why`.
+        var purpose = new DirectedMove.Spares(crowdedOut.getFirst(), /* isDown= */ true);
         var placements = new ArrayList<FixedPlacement>();
         for (Node node : situation.inventory().nodes())
             for (Primitive it : situation.runningOn(node))
@@ -57,7 +59,7 @@ public final class RoomCandidates {
                         && (crowdedOut.contains(it)
                                 || assignment.node(it).equals(Optional.of(node))))
                     placements.add(new DirectedMove(it, node, purpose));
-        return assignment.holds().with(placements, List.of());
+        return assignment.holds().with(placements, /* moreBans= */ List.of());
     }
 
     /// Returns the present holds, plus bans for the resources that were given room although they can't start.
@@ -68,9 +70,10 @@ public final class RoomCandidates {
             if (resource instanceof Primitive it && hasUnusedRoom(it, analysis))
                 for (Node node : situation.inventory().nodes())
                     bans.add(new Holds.Ban(it, node, new BanReason.CannotStart()));
-        return analysis.assignment().holds().with(List.of(), bans);
+        return analysis.assignment().holds().with(/* more= */ List.of(), bans);
     }
 
+    /// Whether a stopped resource takes capacity on its assigned node, although the plan has no start for it.
     private static boolean hasUnusedRoom(Primitive resource, ImpactAnalysis analysis) {
         return !resource.utilization().isEmpty()
                 && !analysis.situation().of(resource).isActive()

@@ -21,9 +21,7 @@ enum ColocationEffect {
             Colocation colocation, Resource dependent, Resource primary, Placements placements) {
         if (placements.isUnassigned(primary)) return NOTHING;
         Resource instance = insideOf(dependent);
-        boolean aboutPromotion = !colocation.dependentRole().below(Role.UNPROMOTED);
-        if (aboutPromotion && isPromotable(instance) && !placements.isUnassigned(instance))
-            return ROLE;
+        if (decidesRole(colocation, instance, placements)) return ROLE;
         if (!placements.isUnassigned(dependent)) return NOTHING;
         return fitsRoles(colocation, instance, insideOf(primary), placements) ? LOCATION : NOTHING;
     }
@@ -32,12 +30,18 @@ enum ColocationEffect {
     static ColocationEffect preview(
             Colocation colocation, Resource dependent, Resource primary, Placements placements) {
         Resource instance = insideOf(dependent);
-        boolean aboutPromotion = !colocation.dependentRole().below(Role.UNPROMOTED);
-        if (aboutPromotion && isPromotable(instance) && !placements.isUnassigned(instance))
-            return ROLE;
+        if (decidesRole(colocation, instance, placements)) return ROLE;
         return fitsRoles(colocation, instance, insideOf(primary), placements) ? LOCATION : NOTHING;
     }
 
+    /// Whether the colocation names the promoted or unpromoted role of a promotable instance that has its node already.
+    private static boolean decidesRole(
+            Colocation colocation, Resource instance, Placements placements) {
+        boolean namesRole = !colocation.dependentRole().below(Role.UNPROMOTED);
+        return namesRole && isPromotable(instance) && !placements.isUnassigned(instance);
+    }
+
+    /// Whether both resources will have the roles that the colocation names. `UNKNOWN` stands for any role.
     private static boolean fitsRoles(
             Colocation colocation, Resource dependent, Resource primary, Placements placements) {
         return fits(colocation.dependentRole(), dependent, placements)
@@ -56,7 +60,7 @@ enum ColocationEffect {
                 .isPresent();
     }
 
-    /// For a container, returns the resource inside, because that has the role.
+    /// For a bundle's container, returns the resource inside, because that has the role. Returns any other resource itself.
     static Resource insideOf(Resource resource) {
         if (resource.parent().orElse(null) instanceof Bundle bundle)
             for (Bundle.Replica replica : bundle.replicas())

@@ -19,7 +19,8 @@ import java.util.List;
 public final class PreferencePropagation {
     private static final float INFINITY = Score.INFINITY.points();
 
-    /// Which colocations are followed from a resource.
+    /// Which colocations are followed from a resource: those in which it is the primary, or those in which it is the
+    /// dependent.
     enum Direction {
         TO_DEPENDENTS,
         TO_PRIMARIES
@@ -48,7 +49,10 @@ public final class PreferencePropagation {
             StepBudget budget) {}
 
     private final Context context;
+
+    /// The resource to whose scores the preferences are added.
     private final Resource target;
+
     private final Direction direction;
     private final Negative negative;
 
@@ -71,7 +75,8 @@ public final class PreferencePropagation {
         path.set(resource.index());
     }
 
-    /// Returns the scores plus the preferences of all resources that can be reached from `resource`.
+    /// Returns the scores plus the preferences of all resources that can be reached from `resource`. A dependent that
+    /// may not influence its primary (`influence=false`) is left out.
     NodeScores addFrom(Resource resource, NodeScores scores, float factor) {
         NodeScores sum = scores;
         for (Colocation next : colocationsOf(resource))
@@ -95,15 +100,17 @@ public final class PreferencePropagation {
         List<Resource> visited = withFirstMembers(source);
         if (visited.isEmpty()) return scores;
         for (Resource resource : visited) if (path.get(resource.index())) return scores;
+        // With a factor of 0 the rest of this path has no weight.
         if (weaker == 0 && negative == Negative.KEEP) return scores;
+        // The number of paths can be exponential, so the steps are limited.
         if (!context.budget().takeStep()) return scores;
 
         NodeScores sum = scores.copy();
         BitSet banned = addOwn(visited.getLast(), colocation, sum, weaker);
-        boolean possible = context.placements().hasOpenNode(sum);
-        if (!possible && ifNoNodeLeft == IfNoNodeLeft.ROLL_BACK) return scores;
+        boolean hasNodeLeft = context.placements().hasOpenNode(sum);
+        if (!hasNodeLeft && ifNoNodeLeft == IfNoNodeLeft.ROLL_BACK) return scores;
         keptPossible.or(banned);
-        if (possible) {
+        if (hasNodeLeft) {
             for (Resource resource : visited) path.set(resource.index());
             sum = addFrom(visited.getLast(), sum, weaker);
             for (Resource resource : visited) path.clear(resource.index());
@@ -131,6 +138,7 @@ public final class PreferencePropagation {
         return banned;
     }
 
+    /// Lifts the temporary bans of [#addOwn], by setting the scores of those nodes to 1.
     private void keepPossible(NodeScores sum) {
         if (keptPossible.isEmpty()) return;
         for (Node node : sum.nodes())

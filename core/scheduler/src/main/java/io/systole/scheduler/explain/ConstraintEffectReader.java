@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 /// Computes the [ConstraintEffects] of a plan: which colocations and locations it satisfies, and which promotions it forces.
 record ConstraintEffectReader(DecidedPlan decided) {
+    /// Before or after the plan is executed.
     private enum Time {
         BEFORE,
         AFTER
@@ -25,8 +26,9 @@ record ConstraintEffectReader(DecidedPlan decided) {
     /// One side of a colocation, as a cache key: thousands of colocations may name the same clone.
     private record Side(Resource resource, Role role, String attribute, Time time) {}
 
+    /// Returns each configured colocation, with whether it is met before and after the plan.
     List<ConstraintEffects.Colocated> colocations() {
-        var known = new HashMap<Side, Set<String>>();
+        var placesBySide = new HashMap<Side, Set<String>>();
         return decided.inventory.all().stream()
                 .flatMap(it -> decided.index.all().thisWith(it).stream())
                 .filter(Colocation::explicit)
@@ -38,23 +40,25 @@ record ConstraintEffectReader(DecidedPlan decided) {
                                 it.primary().id(),
                                 it.score(),
                                 it.dependent().primitives().stream().map(Primitive::id).toList(),
-                                state(it, Time.BEFORE, known),
-                                state(it, Time.AFTER, known)))
+                                state(it, Time.BEFORE, placesBySide),
+                                state(it, Time.AFTER, placesBySide)))
                 .toList();
     }
 
+    /// Compares where the two resources run. A colocation is `IDLE`, neither met nor broken, while its dependent does not
+    /// run. One with a negative score is also idle while its primary does not run.
     private ConstraintEffects.State state(
-            Colocation colocation, Time time, Map<Side, Set<String>> known) {
-        Set<String> own =
-                known.computeIfAbsent(
+            Colocation colocation, Time time, Map<Side, Set<String>> placesBySide) {
+        Set<String> ofDependent =
+                placesBySide.computeIfAbsent(
                         new Side(
                                 colocation.dependent(),
                                 colocation.dependentRole(),
                                 colocation.attribute(),
                                 time),
                         this::places);
-        Set<String> other =
-                known.computeIfAbsent(
+        Set<String> ofPrimary =
+                placesBySide.computeIfAbsent(
                         new Side(
                                 colocation.primary(),
                                 colocation.primaryRole(),
@@ -62,8 +66,8 @@ record ConstraintEffectReader(DecidedPlan decided) {
                                 time),
                         this::places);
         boolean isApart = colocation.score().isNegative();
-        if (own.isEmpty() || (isApart && other.isEmpty())) return ConstraintEffects.State.IDLE;
-        return (isApart ? Collections.disjoint(own, other) : other.containsAll(own))
+        if (ofDependent.isEmpty() || (isApart && ofPrimary.isEmpty())) return ConstraintEffects.State.IDLE;
+        return (isApart ? Collections.disjoint(ofDependent, ofPrimary) : ofPrimary.containsAll(ofDependent))
                 ? ConstraintEffects.State.MET
                 : ConstraintEffects.State.BROKEN;
     }
@@ -76,7 +80,8 @@ record ConstraintEffectReader(DecidedPlan decided) {
                 .collect(Collectors.toSet());
     }
 
-    /// Returns the nodes of the resource in this role. A resource in a bundle counts as running where its container does.
+    /// Returns the nodes of the resource in this role. A resource in a bundle counts as running where its container does,
+    /// and the bundle's connections don't count. Only the roles above `STARTED`, promoted and unpromoted, select instances.
     private Stream<Node> hosts(Resource resource, Role role, Time time) {
         return resource.primitives().stream()
                 .filter(it -> !it.isConnection() || it == resource)
@@ -101,8 +106,8 @@ record ConstraintEffectReader(DecidedPlan decided) {
                 .stream().flatMap(it -> decided.inventory.node(it.value()).stream());
     }
 
-    /// Returns the effects of bans, and of locations that a program controls. An administrator's mere preference is left
-    /// out.
+    /// Returns the effects of locations with a negative score, and of those that a program controls, such as a fence
+    /// handler. An administrator's mere preference is left out.
     List<ConstraintEffects.Located> locations() {
         var found = new ArrayList<ConstraintEffects.Located>();
         var origins = new LocationOrigins(decided);

@@ -9,11 +9,14 @@ import java.util.Optional;
 ///
 /// @param resource the primitive's id, instance number included
 /// @param name its name in messages
+/// @param canMigrate it can migrate live
 /// @param before the nodes on which it is active
 /// @param after the nodes on which it is active after the plan
 /// @param role its role after the plan
 /// @param healthy it runs after the plan, and has no failure that is still to be recovered
 /// @param disturbed it is stopped or demoted on the way
+/// @param change what the plan does to it; empty if nothing
+/// @param status whether that change takes place
 public record Outcome(
         String resource,
         String name,

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// One fact that explains a decision of the scheduler, as `systole why` shows it. The names of the records and of their
-/// components are those of the JSON form. Below, "it" is the record's `resource`, and "there" its `node`.
+/// components are those of the JSON form. Below, "it" is the record's `resource`, and "there" its `node`. A `partner` is
+/// another resource that affects it, and a `bond` is the constraint, group or container that ties the two.
 ///
 /// A new reason is a record here, and a line where [CauseSearch] or one of its parts finds it. The compiler then asks for its
 /// sentence and for its remedies.
@@ -66,15 +67,20 @@ public sealed interface Reason {
     /// The node is of a kind on which it can't run, such as the node inside a bundle.
     record NoNodeForIt(String resource, NodeName node, boolean insideBundle) implements Reason {}
 
+    /// Its fail count there has reached its `migration-threshold`.
     record TooManyFailures(String resource, NodeName node, int failCount, int migrationThreshold)
             implements Reason {}
 
+    /// The node lacks the capacity (*room*) that its utilization needs.
+    ///
     /// @param shortages empty if the resource alone would fit, but not together with all that must run with it
     record NoRoom(String resource, NodeName node, List<Shortage> shortages) implements Reason {}
 
     /// A placement strategy is set, and the node has no utilization attributes of these names.
     record NoCapacity(NodeName node, List<String> names) implements Reason {}
 
+    /// An agent writes this utilization attribute of the node.
+    ///
     /// @param resource the resource with the agent NodeUtilization, which overwrites a value that is set by hand
     record CapacityWritten(NodeName node, String name, String value, String resource)
             implements Reason {}
@@ -83,7 +89,7 @@ public sealed interface Reason {
 
     /// It must run with the partner, which will not be there.
     ///
-    /// @param bond the constraint, group or container that ties the two
+    /// @param role the role that the partner must have
     /// @param partnerNodes where the partner is going to be, in that role
     record PartnerElsewhere(
             String resource,
@@ -123,6 +129,8 @@ public sealed interface Reason {
     record WaitsForOperation(String resource, String partner, TaskName operation, NodeName node)
             implements Reason {}
 
+    /// It waits until the service inside a VM answers, at the latest until `until`.
+    ///
     /// @param partner the VM that has been started, which may be the resource itself
     record WaitsForService(String resource, String partner, Instant until) implements Reason {}
 
@@ -133,20 +141,28 @@ public sealed interface Reason {
     /// It starts because it is enabled, and nothing prevents that.
     record ShallRun(String resource) implements Reason {}
 
+    /// Its start has not finished.
     record Starting(String resource) implements Reason {}
 
     /// It requires unfencing: it can't run before its node is unfenced, nor during the unfencing.
     record Unfencing(String resource) implements Reason {}
 
+    /// It was removed from the configuration, or is one instance too many.
     record Removed(String resource) implements Reason {}
 
+    /// It must stay stopped.
+    ///
     /// @param requested by its `target-role`; otherwise a failure or a drain keeps it stopped
     record Disabled(String resource, boolean requested) implements Reason {}
 
+    /// The cluster leaves it alone.
+    ///
+    /// @param maintenance whether it is unmanaged because of a maintenance mode
     /// @param otherNode the node on which it is left running
     record Unmanaged(String resource, boolean maintenance, Optional<NodeName> otherNode)
             implements Reason {}
 
+    /// It may still be active after a failure, so nothing is done to it until it is cleaned up.
     record Blocked(String resource) implements Reason {}
 
     /// Its migration has failed, and its `on-fail` is `block`.
@@ -173,6 +189,8 @@ public sealed interface Reason {
     /// @param detail the agent's message
     record AskedAgain(String resource, NodeName node, String detail) implements Reason {}
 
+    /// Its service check has failed.
+    ///
     /// @param detail which check has failed, and its message
     record Unhealthy(String resource, NodeName node, String detail) implements Reason {}
 
@@ -181,6 +199,9 @@ public sealed interface Reason {
     /// @param maintenance true if the node is in maintenance; otherwise fencing is disabled
     record MayStillRun(String resource, NodeName node, boolean maintenance) implements Reason {}
 
+    /// It is active on several nodes.
+    ///
+    /// @param vm whether it is a VM
     record ActiveTwice(String resource, List<NodeName> nodes, boolean vm) implements Reason {}
 
     /// It counts as active on both ends of a migration that has not ended well.
@@ -221,16 +242,22 @@ public sealed interface Reason {
     /// Its `on-drain` allows a stop and a start.
     record MayRelocate(String resource) implements Reason {}
 
+    /// It needs a ticket that this site lacks.
+    ///
+    /// @param standby true if the ticket is on standby, false if it is not granted
     record TicketMissing(String resource, String ticket, boolean standby) implements Reason {}
 
     /// `shutdown-lock` keeps it stopped until `otherNode` is back.
     record LockedElsewhere(String resource, NodeName otherNode) implements Reason {}
 
+    /// The option `stop-all-resources` is set.
     record EverythingStopped() implements Reason {}
 
+    /// Fencing is enabled without a fence device, so nothing can be managed.
     record NoFenceDevice() implements Reason {}
 
     /// @param nodes the nodes that are missing
+    /// @param value the `no-quorum-policy`
     record NoQuorum(List<NodeName> nodes, String value) implements Reason {
         /// Returns advice for a cluster of two hosts of which one stays down. No simulation can confirm it, because Corosync
         /// decides.
@@ -245,7 +272,10 @@ public sealed interface Reason {
 
     // ---- Preferences.
 
+    /// Its score is higher on `otherNode` than there.
+    ///
     /// @param score the score on the node, ignoring bans
+    /// @param contributions the parts of that score
     record Outweighed(
             String resource,
             NodeName node,
@@ -256,6 +286,7 @@ public sealed interface Reason {
             List<ScorePart> otherContributions)
             implements Reason {}
 
+    /// It has the same score on both nodes, and another criterion has decided.
     record Tied(String resource, NodeName node, NodeName otherNode, Score score, TieBreak decidedBy)
             implements Reason {}
 
@@ -304,6 +335,7 @@ public sealed interface Reason {
 
     // ---- Configuration that has less effect than people expect.
 
+    /// A location names a node that does not exist.
     record UnknownNode(String constraint, NodeName node) implements Reason {}
 
     /// No node has the attribute that a rule tests, but there is one with this similar name.
@@ -323,6 +355,8 @@ public sealed interface Reason {
     /// A location for the promoted role.
     record PromotionLocation(String resource, NodeName node, ScorePart by) implements Reason {}
 
+    /// Its promotion score there, which its agent sets in a node attribute.
+    ///
     /// @param name of the node attribute
     record PromotionScore(String resource, NodeName node, String name, Optional<Score> score)
             implements Reason {}
@@ -342,6 +376,8 @@ public sealed interface Reason {
 
     // ---- Root causes.
 
+    /// A meta-attribute has this value.
+    ///
     /// @param resource the owner of the meta-attribute; empty for the defaults of all resources
     record Setting(Optional<String> resource, String name, String value) implements Reason {}
 
@@ -349,8 +385,11 @@ public sealed interface Reason {
     /// nothing to do with the leftover of a migration.
     record Leftover(String resource, String name, String value, String partner) implements Reason {}
 
+    /// A cluster option has this value.
     record Option(String name, String value) implements Reason {}
 
+    /// One of its operations has failed there.
+    ///
     /// @param value the result
     /// @param detail the agent's exit reason
     record Failure(
@@ -366,6 +405,8 @@ public sealed interface Reason {
         }
     }
 
+    /// Its migration to the node has failed `failCount` times.
+    ///
     /// @param until when the target may be tried again; none if it may be now
     record MigrationFailed(String resource, NodeName node, int failCount, Optional<Instant> until)
             implements Reason {}
@@ -380,6 +421,8 @@ public sealed interface Reason {
     /// A constraint that DRBD's fence handler made.
     record DrbdFence(String constraint, NodeName node) implements Reason {}
 
+    /// The rule of a location applies on the node, or does not.
+    ///
     /// @param value the rule as pcs and crmsh write it
     /// @param until when time alone may change its result
     record Rule(
@@ -390,6 +433,8 @@ public sealed interface Reason {
             Optional<Instant> until)
             implements Reason {}
 
+    /// A node attribute that a rule tests has this value, or none.
+    ///
     /// @param otherValues the values on other nodes, and those that the rule names
     record Attribute(
             NodeName node,
@@ -419,6 +464,7 @@ public sealed interface Reason {
         MAINTENANCE
     }
 
+    /// @param what the name of the utilization attribute
     record Shortage(String what, int needed, int free) {}
 
     /// The kind of constraint between a resource and its partner.

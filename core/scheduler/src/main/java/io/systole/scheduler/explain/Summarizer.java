@@ -76,8 +76,10 @@ final class Summarizer {
     }
 
     private void summarizePrimitive(Primitive resource) {
-        var current = whereItIs(resource);
+        var current = currentNode(resource);
         if (resource.isRemoved() && current.isEmpty()) return;
+        // A withheld clone instance may not run on its node, because an instance that it needs is
+        // missing.
         var assigned =
                 plan.withheld().contains(resource)
                         ? Optional.<Node>empty()
@@ -87,7 +89,7 @@ final class Summarizer {
     }
 
     /// Returns the current node, ignoring a half-done migration that the plan doesn't resume.
-    private Optional<Node> whereItIs(Primitive resource) {
+    private Optional<Node> currentNode(Primitive resource) {
         if (!situation.of(resource).isActive()) return Optional.empty();
         boolean resumed = plan.moves().get(resource.index()) instanceof MoveKind.Live;
         return resumed
@@ -95,7 +97,9 @@ final class Summarizer {
                 : situation.currentNodeIgnoringMigration(resource);
     }
 
-    /// Chooses the verb for one resource, from its current node, its assigned node, and the actions that take it there.
+    /// Chooses the verb for one resource, from its current node, its assigned node, and the actions that take it there. The
+    /// first case that applies wins. In each call of [#add], the last two arguments are the action that decides whether the
+    /// change is blocked, and the action whose reason is shown.
     private final class VerbChoice {
         private final Primitive resource;
         private final Optional<Node> current;
@@ -152,6 +156,7 @@ final class Summarizer {
             else summarizeNewRole();
         }
 
+        /// Chooses the verb for a resource that is meant to have the same role after the plan as before.
         private void summarizeSameRole() {
             if (assigned.isEmpty()) return;
             var arrive = plan.oldest(resource, Task.MIGRATE_FROM, assigned);
@@ -161,10 +166,12 @@ final class Summarizer {
             } else if (plan.reloading().contains(resource)) {
                 add(Verb.RELOAD, current, assigned, start, start);
             } else if (start.isEmpty() || start.get().isOptional()) {
+                // The resource keeps running. At most it is demoted and promoted again.
                 if (isRequired(demote) && isRequired(promote)) {
                     add(Verb.REPROMOTE, current, assigned, promote, demote);
                 }
             } else if (!plan.isRunnable(start.get())) {
+                // The resource should restart or move, but can't start, so it only stops.
                 add(
                         Verb.STOP,
                         current,
@@ -212,22 +219,23 @@ final class Summarizer {
             }
         }
 
+        /// Adds the stop on one node. A stop without a reason of its own shows the reason of the start.
         private void summarizeStop(Node node) {
             var there = plan.oldest(resource, Task.STOP, Optional.of(node));
-            var source = there.filter(Summarizer::hasReason).or(() -> start).or(() -> there);
-            add(Verb.STOP, Optional.of(node), Optional.empty(), there, source);
+            var reasonSource = there.filter(Summarizer::hasReason).or(() -> start).or(() -> there);
+            add(Verb.STOP, Optional.of(node), Optional.empty(), there, reasonSource);
         }
 
         /// Adds a line to the summary.
         ///
-        /// @param action the change counts as blocked if this action can't run
-        /// @param source the action whose reason is shown
+        /// @param decisive the change counts as blocked if this action can't run
+        /// @param reasonSource the action whose reason is shown
         private void add(
                 Verb verb,
                 Optional<Node> from,
                 Optional<Node> to,
-                Optional<PlannedAction> action,
-                Optional<PlannedAction> source) {
+                Optional<PlannedAction> decisive,
+                Optional<PlannedAction> reasonSource) {
             changes.add(
                     new ResourceChange(
                             verb,
@@ -236,8 +244,8 @@ final class Summarizer {
                             to.map(Node::name),
                             role,
                             nextRole,
-                            source.flatMap(PlannedAction::reason).map(ActionReason::words),
-                            action.isPresent() && !plan.isRunnable(action.get())));
+                            reasonSource.flatMap(PlannedAction::reason).map(ActionReason::words),
+                            /* blocked= */ decisive.isPresent() && !plan.isRunnable(decisive.get())));
         }
     }
 

@@ -18,11 +18,15 @@ import java.util.BitSet;
 import java.util.List;
 
 /// Builds a [GraphDiagram] of a plan, with a box for each action and an arrow for each order. It includes the actions that are
-/// not in the transition.
+/// not in the transition. Names and styles mirror the diagrams of Pacemaker's `crm_simulate`.
 public final class GraphDiagramWriter {
     private final Situation situation;
     private final Assignment assignment;
+
+    /// The ids of the actions that are steps of the transition.
     private final BitSet inGraph = new BitSet();
+
+    /// The ids of the actions that are drawn by default: the steps, and the required actions that can't run.
     private final BitSet shown = new BitSet();
 
     private GraphDiagramWriter(Situation situation, Assignment assignment) {
@@ -39,7 +43,7 @@ public final class GraphDiagramWriter {
         for (PlannedAction action : plan.actions().reversed()) boxes.add(writer.box(action));
         var arrows = new ArrayList<Arrow>();
         for (PlannedAction action : plan.actions().reversed()) {
-            for (PlannedInput input : plan.inputs(action)) writer.arrow(input, action, arrows);
+            for (PlannedInput input : plan.inputs(action)) writer.addArrow(input, action, arrows);
         }
         return new GraphDiagram(boxes, arrows);
     }
@@ -58,7 +62,8 @@ public final class GraphDiagramWriter {
         return action.isOptional() ? Look.OPTIONAL : Look.BLOCKED;
     }
 
-    private void arrow(PlannedInput input, PlannedAction then, List<Arrow> arrows) {
+    /// Adds the arrow for one order to `arrows`. The order is *taken* if `then` waits for its input in the transition.
+    private void addArrow(PlannedInput input, PlannedAction then, List<Arrow> arrows) {
         PlannedAction first = input.action();
         boolean taken = input.isTaken();
         if (input.isDisabled() && !taken) return;
@@ -87,6 +92,8 @@ public final class GraphDiagramWriter {
         return prefix + (action.resource().isPresent() ? action.key() : action.task()) + host;
     }
 
+    /// Returns the action's key for a clone instance whose id in the histories differs from its own, such as `db` for
+    /// `db:1`.
     private static String historyKey(PlannedAction action, String history) {
         boolean notifies = action.is(Task.NOTIFY) || action.is(Task.NOTIFIED);
         if (notifies) {

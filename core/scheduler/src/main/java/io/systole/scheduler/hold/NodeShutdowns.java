@@ -32,6 +32,7 @@ record NodeShutdowns(Situation situation) {
     /// set they may move at once.
     List<Holds> releaseStuck(Holds holds, ImpactAnalysis analysis) {
         var stuck = new ArrayList<Primitive>();
+        // Computed only when it is needed, because usually no node shuts down.
         Set<PlannedAction> possible = null;
         for (Node node : situation.inventory().nodes()) {
             boolean isShuttingDown =
@@ -49,7 +50,7 @@ record NodeShutdowns(Situation situation) {
         var onLeavingNodes =
                 everywhere.stream().filter(it -> situation.of(it.node()).shuttingDown());
         return Stream.of(everywhere, onLeavingNodes.toList())
-                .map(bans -> holds.without(stuck).with(List.of(), bans))
+                .map(bans -> holds.without(stuck).with(/* more= */ List.of(), bans))
                 .toList();
     }
 
@@ -79,6 +80,7 @@ record NodeShutdowns(Situation situation) {
         return possible;
     }
 
+    /// Whether the plan has a stop or a migration of the resource on the node, and that action can begin.
     private static boolean canLeave(
             Primitive resource, Node node, ActionPlan plan, Set<PlannedAction> possible) {
         for (PlannedAction action : plan.of(resource)) {
@@ -88,15 +90,20 @@ record NodeShutdowns(Situation situation) {
         return false;
     }
 
-    /// Whether a pending operation, migration or backoff may yet let the node's resources migrate live. A VM on another node does
-    /// not count if it is blocked or has used up its attempts.
+    /// Whether a pending operation, migration or backoff may yet let the node's resources migrate live. Resources on other
+    /// nodes count too, except in two lasting states: the resource has used up its migration attempts (`GivenUp`), or its
+    /// agent can't see its guest (*out of sight*), which only an operator can resolve.
     private boolean isWorthWaitingFor(Node node) {
         for (Resource resource : situation.inventory().all()) {
             if (!(resource instanceof Primitive)) continue;
             var activity = situation.of(resource);
             MigrationState state = activity.migration();
+            // An unfinished migration requires its resource to be on a certain node.
+            boolean isMigrationUnfinished = activity.requiredNode().isPresent();
+            // A `doubt` is an inconclusive check of changed parameters (`on-change=keep`), and an
+            // avoided target is in its backoff.
             boolean hasUnfinishedWork =
-                    activity.requiredNode().isPresent()
+                    isMigrationUnfinished
                             || activity.startPending()
                             || activity.pending().isPresent()
                             || activity.change()

@@ -10,7 +10,8 @@ import java.util.Optional;
 /// @param leftovers     nodes where the resource does not run, but must still be stopped
 /// @param decidesNode   the resource must be on [MigrationState#node] for now, whatever its scores are
 /// @param failedTargets targets to which live migration has failed, and until when each is avoided
-/// @param uncheckedOn   the node to which the resource seems to have migrated, if no [ArrivalMonitor] has run there since
+/// @param uncheckedOn   the node to which the resource seems to have migrated, if the monitor that checks an arrival
+///     ([ArrivalMonitor]) has not run there since
 public record MigrationStatus(
         MigrationState state,
         List<Node> leftovers,
@@ -22,7 +23,7 @@ public record MigrationStatus(
         leftovers = List.copyOf(leftovers);
     }
 
-    /// Returns targets to which live migration isn't tried for some time.
+    /// Returns the failed targets whose backoff has not ended, so that no live migration to them is tried yet.
     public List<AvoidedTarget> avoided() {
         return failedTargets.isEmpty()
                 ? failedTargets

@@ -28,6 +28,7 @@ public final class Needs {
     /// The orderings between two starts or promotions, by the resource that comes second.
     private final Map<Resource, List<Ordering.Pair>> byThen = new HashMap<>();
 
+    /// The mandatory orderings that need only a minimum number of their first resources.
     private final List<Ordering.AtLeast> minimumOrderings = new ArrayList<>();
     private final Map<Primitive, List<Need>> cache = new HashMap<>();
 
@@ -57,6 +58,7 @@ public final class Needs {
                 .toList();
     }
 
+    /// Returns the needs of the primitive, including those of its *lineage*: the group or clone that it belongs to.
     public List<Need> of(Primitive dependant) {
         return cache.computeIfAbsent(dependant, this::find);
     }
@@ -72,8 +74,8 @@ public final class Needs {
                                     order.first().resource(),
                                     Need.Kind.ORDERING,
                                     order.constraintId(),
-                                    promotes(order.first()),
-                                    promotes(order.then())));
+                                    /* promoted= */ promotes(order.first()),
+                                    /* whenPromoted= */ promotes(order.then())));
             for (Colocation rule : constraints.thisWith(part))
                 if (isNeed(rule, dependant))
                     needs.add(
@@ -81,8 +83,8 @@ public final class Needs {
                                     rule.primary(),
                                     Need.Kind.COLOCATION,
                                     rule.id(),
-                                    rule.primaryRole() == Role.PROMOTED,
-                                    rule.dependentRole() == Role.PROMOTED));
+                                    /* promoted= */ rule.primaryRole() == Role.PROMOTED,
+                                    /* whenPromoted= */ rule.dependentRole() == Role.PROMOTED));
         }
         for (Primitive member : earlierMembers(dependant))
             needs.add(
@@ -90,13 +92,14 @@ public final class Needs {
                             member,
                             Need.Kind.ORDERING,
                             dependant.parent().orElseThrow().baseId(),
-                            false,
-                            false));
+                            /* promoted= */ false,
+                            /* whenPromoted= */ false));
         return List.copyOf(needs);
     }
 
-    /// Whether the colocation forces the dependant onto the very node of the primary. A primary that starts after the
-    /// dependant is no need, because the dependant comes up without it.
+    /// Whether the colocation forces the dependant onto the very node of the primary: it is mandatory, and compares node
+    /// names (`#uname`) and no other attribute. It must be configured (*explicit*), not implied by a group or container. A
+    /// primary that starts after the dependant is no need, because the dependant comes up without it.
     private boolean isNeed(Colocation rule, Primitive dependant) {
         return rule.explicit()
                 && rule.score().isInfinity()
@@ -133,6 +136,7 @@ public final class Needs {
                 .anyMatch(it -> startsAfter(it, earlier, seen));
     }
 
+    /// Returns the members that start before the resource in its group, if that group is ordered.
     private static List<Primitive> earlierMembers(Resource resource) {
         return resource.parent().orElse(null) instanceof Group group && group.isOrdered()
                 ? group.members().subList(0, group.children().indexOf(resource))

@@ -17,6 +17,11 @@ import java.util.List;
 import java.util.Map;
 
 /// Plans the notifications that clones with `notify=true` get before and after starts, stops, promotions and demotions.
+///
+/// For each such task the clone gets four pseudo-actions, its [NotificationPhase]s: *pre* and *post* begin the
+/// notifications before and after the task, and each has a *confirmed* phase that follows when all instances have been
+/// notified. The orders between them are Pacemaker's. `PLAIN` only puts two actions in sequence; `PULLS_THEN` also makes
+/// the later one required if the earlier one is.
 public final class Notifications {
     /// The priority of steps that the controller begins even in an aborted transition. With it, instances are still
     /// notified of an operation that has already happened.
@@ -53,6 +58,7 @@ public final class Notifications {
         }
     }
 
+    /// Orders the last notification of the `earlier` task before the first of the `later` one.
     private static void relate(PlanDraft draft, Clone clone, TaskName earlier, TaskName later) {
         var confirmed = draft.named(clone, NotificationPhase.POST_CONFIRMED.key(clone, earlier));
         var next = draft.named(clone, NotificationPhase.PRE.key(clone, later));
@@ -145,7 +151,7 @@ public final class Notifications {
         pairs.put("notify_stop_resource", instance.id());
         pairs.put("notify_stop_uname", node.name().value());
         new InstanceNotificationPlanner(planning, instance.top())
-                .write(Task.STOP, new NotificationPhases(points), pairs, true);
+                .write(Task.STOP, new NotificationPhases(points), pairs, /* isPlanned= */ true);
     }
 
     /// Adds the notifications of the individual instances. This is called when the clone's actions are chosen for the
@@ -159,6 +165,7 @@ public final class Notifications {
                     NotificationContent.of(
                             draft, planning.situation(), planning.assignment(), clone);
             var phases = NotificationPhases.around(draft, clone, task);
+            // The phases are required if any instance has this task in the transition.
             boolean isPlanned = content.isAbout(task);
             if (isPlanned) phases.points().values().forEach(Action::require);
             writer.write(task, phases, content.pairs(), isPlanned);

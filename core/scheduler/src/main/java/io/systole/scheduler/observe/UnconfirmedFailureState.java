@@ -48,7 +48,7 @@ public sealed interface UnconfirmedFailureState {
                             unconfirmed.resource(),
                             unconfirmed.node(),
                             unconfirmed.failures().getLast(),
-                            false);
+                            /* masked= */ false);
             return new Open(
                     resource, unconfirmed.node().name(), PrimitiveState.Failure.of(failed).words());
         }

@@ -68,11 +68,11 @@ public final class SummaryNodes {
         var start = lookUp(resource, Task.START, assigned);
         boolean startable = start.isPresent() && start.get().isRunnable();
         var stop = lookUp(resource, Task.STOP, startable ? current : Optional.empty());
-        boolean anyNode =
+        boolean triesAnyNode =
                 stop.isEmpty()
                         && activity.active().size() > 1
                         && resource.options().multipleActive() == MultipleActive.STOP_UNEXPECTED;
-        if (anyNode) stop = lookUp(resource, Task.STOP, Optional.empty());
+        if (triesAnyNode) stop = lookUp(resource, Task.STOP, Optional.empty());
         lookUp(resource, Task.PROMOTE, assigned);
         lookUp(resource, Task.DEMOTE, assigned);
 
@@ -96,7 +96,8 @@ public final class SummaryNodes {
         return assignment.node(resource).isPresent() ? Role.STARTED : Role.STOPPED;
     }
 
-    /// Returns the oldest matching action. All matches without a node get the given one.
+    /// Returns the oldest matching action. As a side effect, all matches without a node get the given one. If `node` is
+    /// empty, actions on any node match, and none is changed.
     private Optional<Action> lookUp(Primitive resource, TaskName task, Optional<Node> node) {
         List<Action> found =
                 node.isPresent()

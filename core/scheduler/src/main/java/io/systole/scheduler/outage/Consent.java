@@ -17,10 +17,15 @@ import io.systole.scheduler.situation.Situation;
 /// Shutting down a node is consent to the outage of everything that can't leave the node live.
 record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation situation) {
 
+    /// Classifies the interruption of a resource.
+    ///
+    /// @param cause why it is interrupted, with the chain of dependencies that leads to the *root*, where the cause lies.
+    ///     The cause is the resource's *own* if the resource is that root
     Justification justification(Primitive resource, Cause cause) {
         if (cause.kind().isForced()) return Justification.FORCED;
         if (cause.kind().isRequested()) return Justification.CONSENTED;
         if (isByShutdown(cause)) return Justification.CONSENTED;
+        // A dependency can't start, but the resource could stay as it is. No setting allows that.
         if (cause.kind().canKeepRunningWithoutDependency()) return Justification.UNASKED;
         boolean consented =
                 cause.isOwn()
@@ -57,7 +62,9 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         return false;
     }
 
-    /// Whether there is consent to interrupt the resource because of its dependency, the next link in the cause's chain.
+    /// Whether there is consent to interrupt the resource because of its dependency, the next link in the cause's chain. An
+    /// explicit `on-drain` or `on-move=restart` is enough. The default of `on-drain` is no consent if the dependency can
+    /// migrate and stays up.
     private boolean mayStopForDependency(Primitive resource, Cause cause) {
         Primitive dependency = cause.chain().get(1);
         boolean isAllowedExplicitly =

@@ -89,6 +89,8 @@ public final class Holds {
         return of(resource).filter(DirectedMove.class::isInstance).isPresent();
     }
 
+    /// Whether the resource has the stronger kind of hold: it keeps running whatever happens to its dependencies. The
+    /// looser kind only keeps its node.
     public boolean keepsRunning(Resource resource) {
         return holdOf(resource)
                 .filter(hold -> hold.strength() == Hold.Strength.KEEP_RUNNING)

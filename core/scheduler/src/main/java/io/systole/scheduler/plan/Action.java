@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// a point in time.
 ///
 /// An action belongs to a [PlanDraft], and is mutable until the draft is frozen; then it becomes a [PlannedAction]. An action is
-/// *optional* until something requires it, and *runnable* unless something prevents it.
+/// *optional* until something requires it, and *runnable* unless something prevents it. A [Relation] is an order between
+/// this action and one other action.
 public final class Action {
     /// What a start or promotion has to wait for.
     public enum Prerequisite {
@@ -31,7 +32,10 @@ public final class Action {
     /// Above this number of later actions, the relations to them are indexed.
     private static final int MANY = 16;
 
+    /// The draft's change counter, which all its actions share. Advancing it invalidates the results that were cached for
+    /// the draft. These depend on an action's node and task, and on whether it is required, runnable or migratable.
     private final Revision revision;
+
     private final int id;
     private final String key;
     private final @Nullable Resource resource;
@@ -39,9 +43,12 @@ public final class Action {
     private final Map<String, String> meta = new LinkedHashMap<>();
     private final List<Relation> before = new ArrayList<>();
     private final List<Relation> after = new ArrayList<>();
-    private final List<Relation> beforeToRead = Collections.unmodifiableList(before);
-    private final List<Relation> afterToRead = Collections.unmodifiableList(after);
+    private final List<Relation> beforeView = Collections.unmodifiableList(before);
+    private final List<Relation> afterView = Collections.unmodifiableList(after);
+
+    /// An index of `after` by the later action; null until there are more than [#MANY] relations.
     private @Nullable Map<Action, List<Relation>> afterByAction;
+
     private TaskName task;
     private @Nullable TaskName cancelledTask;
     private @Nullable Node node;
@@ -179,14 +186,14 @@ public final class Action {
         return rescheduled;
     }
 
-    /// Whether this is the stop of a leftover of a completed migration. Unlike other stops, it doesn't make the resource's
-    /// start required.
+    /// Whether this stop aborts what remains of a migration: it removes a leftover from a node where the resource no longer
+    /// runs. Unlike other stops, it doesn't make the resource's start required.
     public boolean abortsMigration() {
         return abortsMigration;
     }
 
-    /// Whether a stop only removes what a migration left on a node where the resource doesn't run. Such a stop interrupts
-    /// nothing, so it doesn't wait for the resource's dependants.
+    /// Whether this stop is known to interrupt nothing, so that it doesn't wait for the resource's dependants. That is true
+    /// of some of the stops that remove a migration's leftover ([#abortsMigration]).
     public boolean cleansUp() {
         return cleansUp;
     }
@@ -195,6 +202,7 @@ public final class Action {
         return prerequisite;
     }
 
+    /// Returns why the action is required or can't run, as the summary of the plan shows it.
     public Optional<ActionReason> reason() {
         return Optional.ofNullable(reason);
     }
@@ -210,7 +218,8 @@ public final class Action {
         return priority;
     }
 
-    /// Returns how many of the earlier actions with [OrderFlag#GATE_COUNT] must be runnable for this one to run.
+    /// Returns how many of the earlier actions with [OrderFlag#GATE_COUNT] must be runnable for this one to run. That flag
+    /// marks a group of orders of which only some must be met, as with `clone-min`.
     public int minimumRunnable() {
         return minimumRunnable;
     }
@@ -232,12 +241,12 @@ public final class Action {
 
     /// Returns the relations to earlier actions, oldest first. (Pacemaker goes through its lists from the end.)
     public List<Relation> before() {
-        return beforeToRead;
+        return beforeView;
     }
 
     /// Returns the relations to later actions, oldest first.
     public List<Relation> after() {
-        return afterToRead;
+        return afterView;
     }
 
     // The following methods change the action while the plan is built and settled.
@@ -346,6 +355,7 @@ public final class Action {
         meta.put(name, value);
     }
 
+    /// Whether [#setOwnParameters] has been called.
     public boolean knowsOwnParameters() {
         return ownParameters != null;
     }

@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// Decides which of an action's [Relation]s become its inputs in the transition graph, that is, which earlier actions it really
-/// has to wait for.
+/// has to wait for. As in [OrderFlag], `first` is the earlier action of a relation and `then` the later one. A relation is
+/// *taken* once it has become an input, and *disabled* if it has no effect any more.
 ///
 /// @param notBlocking a relation that has only these flags is ignored if its first action can't run
 /// @param isUnrecoverable whether a resource has failed and is unmanaged
@@ -20,6 +21,8 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
     /// Returns the rules for a policy. In Pacemaker, an action waits forever for an unrunnable action if the two are serialized,
     /// or if their order was derived for a live migration. Under `continuity` such an order is ignored.
     public static ActionInputs under(Policy policy, Predicate<Resource> isUnrecoverable) {
+        // These flags only put actions in sequence or into the graph, so they block under no
+        // policy.
         var notBlocking =
                 OrderFlags.of(OrderFlag.PLAIN, OrderFlag.SHOWS_FIRST, OrderFlag.SHOWS_THEN);
         if (policy.has(Behavior.RESOLVE_STUCK_ACTIONS))
@@ -56,6 +59,7 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
                 && first.key().endsWith("_stop_0")) return false;
         if (relation.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET))
             return acceptsCapacity(relation, first, then);
+        // Such an order applies only if `first` is required and on the same node.
         if (relation.flags().isJust(OrderFlag.REQUIRED_SAME_NODE)) {
             boolean apart =
                     first.node().isPresent()
@@ -66,6 +70,7 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
             return false;
         }
         if (isImpossibleStop(first, then)) return false;
+        // `then` can only wait for an action that is in the graph.
         return first.isRequired() || first.isShown();
     }
 
@@ -91,6 +96,7 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
     }
 
     /// Whether `then` waits for `first` to free capacity: `first` must be on the node of `then`, or on its migration target.
+    /// Otherwise the relation is disabled.
     private static boolean acceptsCapacity(Relation relation, Action first, Action then) {
         boolean migrates = then.is(Task.MIGRATE_TO) && then.resource().isPresent();
         boolean applies =

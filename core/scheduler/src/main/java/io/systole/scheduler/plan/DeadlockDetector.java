@@ -20,8 +20,12 @@ public final class DeadlockDetector {
     /// The number of inputs that each action still waits for.
     private final Map<PlannedAction, Integer> waiting = new HashMap<>();
 
+    /// The actions that wait for each action.
     private final Map<PlannedAction, List<PlannedAction>> followers = new HashMap<>();
 
+    /// Counts the inputs of each action of the transition. An input is *taken* if the action really waits for it.
+    ///
+    /// @param impossible actions that count as stuck whatever their inputs
     private DeadlockDetector(ActionPlan plan, Set<PlannedAction> impossible) {
         this.plan = plan;
         for (PlannedAction action : plan.chosen()) {
@@ -39,10 +43,10 @@ public final class DeadlockDetector {
     }
 
     public static List<Deadlock> of(ActionPlan plan) {
-        return finished(plan, Set.of()).deadlocks();
+        return afterSimulation(plan, /* impossible= */ Set.of()).deadlocks();
     }
 
-    private static DeadlockDetector finished(ActionPlan plan, Set<PlannedAction> impossible) {
+    private static DeadlockDetector afterSimulation(ActionPlan plan, Set<PlannedAction> impossible) {
         var detector = new DeadlockDetector(plan, impossible);
         detector.finish(plan.chosen());
         return detector;
@@ -55,12 +59,12 @@ public final class DeadlockDetector {
         // are found.
         Set<PlannedAction> stuckActions = Set.of();
         while (true) {
-            var detector = finished(plan, stuckActions);
+            var detector = afterSimulation(plan, stuckActions);
             var more = new LinkedHashSet<PlannedAction>();
             for (PlannedAction action : plan.chosen())
                 if (detector.isStuck(action)) {
                     more.add(action);
-                    if (isMigrationStep(action)) more.addAll(detector.moveOf(action));
+                    if (isMigrationStep(action)) more.addAll(detector.actionsOfMigration(action));
                 }
             if (more.equals(stuckActions)) return stuckActions;
             stuckActions = more;
@@ -71,7 +75,8 @@ public final class DeadlockDetector {
         return action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
     }
 
-    private List<PlannedAction> moveOf(PlannedAction half) {
+    /// Returns all actions of the resource that this `migrate_to` or `migrate_from` moves, except its monitors.
+    private List<PlannedAction> actionsOfMigration(PlannedAction half) {
         return plan.chosen().stream()
                 .filter(action -> action.primitive().isPresent())
                 .filter(action -> action.primitive().equals(half.primitive()))
@@ -100,7 +105,7 @@ public final class DeadlockDetector {
         Set<PlannedAction> visited = new LinkedHashSet<>();
         for (PlannedAction action : plan.chosen()) {
             if (!isStuck(action) || visited.contains(action)) continue;
-            var owners = new LinkedHashSet<>(loop(action, visited));
+            var owners = new LinkedHashSet<>(findCycle(action, visited));
             if (!owners.isEmpty()) found.add(new Deadlock.Loop(List.copyOf(owners)));
         }
         if (!found.isEmpty()) return found;
@@ -114,14 +119,15 @@ public final class DeadlockDetector {
 
     /// Follows the chain of stuck actions that `start` waits for, until it ends or forms a cycle.
     ///
-    /// @return the resources in the cycle
-    private List<Primitive> loop(PlannedAction start, Set<PlannedAction> visited) {
+    /// @param visited the actions that earlier searches have passed; this search adds its own
+    /// @return the resources that a stop or migration in the cycle takes off their nodes; none if there is no new cycle
+    private List<Primitive> findCycle(PlannedAction start, Set<PlannedAction> visited) {
         var path = new ArrayList<PlannedAction>();
         Optional<PlannedAction> at = Optional.of(start);
         while (at.isPresent()) {
             PlannedAction here = at.get();
-            int closes = path.indexOf(here);
-            if (closes >= 0) return owners(path.subList(closes, path.size()));
+            int cycleStart = path.indexOf(here);
+            if (cycleStart >= 0) return leavingResources(path.subList(cycleStart, path.size()));
             if (!visited.add(here)) return List.of();
             path.add(here);
             at =
@@ -134,7 +140,7 @@ public final class DeadlockDetector {
         return List.of();
     }
 
-    private static List<Primitive> owners(List<PlannedAction> loop) {
+    private static List<Primitive> leavingResources(List<PlannedAction> loop) {
         var owners = new LinkedHashSet<Primitive>();
         for (PlannedAction action : loop)
             if (leavesNode(action)) action.primitive().ifPresent(owners::add);

@@ -26,6 +26,7 @@ public record ColocatedMigrations(PlanDraft draft, Needs needs) {
 
     private void add(Primitive dependant) {
         if (!(draft.moveOf(dependant) instanceof MoveKind.Live(var from, var to, _))) return;
+        // Needs that apply only while the dependant is promoted are left out.
         for (Need need : needs.of(dependant))
             if (need.kind() == Need.Kind.COLOCATION && !need.whenPromoted())
                 need.resource()
@@ -33,11 +34,14 @@ public record ColocatedMigrations(PlanDraft draft, Needs needs) {
     }
 
     private void add(Primitive dependant, Node from, Node to, Primitive partner, Need need) {
+        // On the source, the partner stops only after the stop that ends the migration.
         relate(
                 actionOn(from, dependant, Task.STOP),
                 actionOn(from, partner, need.promoted() ? Task.DEMOTE : Task.STOP),
                 OrderFlag.LEAVES_FIRST);
 
+        // The migration needs the partner's start on the target (GATE), unless the partner migrates
+        // live itself.
         relate(
                 actionOn(to, partner, need.promoted() ? Task.PROMOTE : Task.START),
                 actionOn(from, dependant, Task.MIGRATE_TO),

@@ -30,7 +30,10 @@ import java.util.stream.Stream;
 public final class PromotableStopsLast {
     private final ActionPlan plan;
     private final PlanPaths paths;
+
+    /// The actions that recover failed or lost resources. They are never delayed.
     private final Set<PlannedAction> recoveries;
+
     private final Predicate<Primitive> isUrgent;
 
     private PromotableStopsLast(
@@ -41,6 +44,8 @@ public final class PromotableStopsLast {
         this.isUrgent = isUrgent;
     }
 
+    /// Returns the plan with the additional orders.
+    ///
     /// @param plan     a plan without actions that can never begin
     /// @param isUrgent whether a resource would be stopped or demoted even without a drain
     public static ActionPlan order(
@@ -54,10 +59,11 @@ public final class PromotableStopsLast {
         ActionPlan ordered = plan;
         for (PlannedAction stop : stops) {
             Node host = stop.node().orElseThrow();
-            var departures =
+            // A live migration ends with a stop on its source.
+            var migrationEnds =
                     rule.paths.chosen(it -> it.is(Task.STOP) && it.isOn(host) && rule.migrates(it));
-            if (!departures.isEmpty())
-                ordered = ordered.withOrders(departures, rule.delayedWith(stop));
+            if (!migrationEnds.isEmpty())
+                ordered = ordered.withOrders(migrationEnds, rule.delayedWith(stop));
         }
         return ordered;
     }
@@ -78,6 +84,7 @@ public final class PromotableStopsLast {
     /// only after these, its own stops and demotions are delayed, too. Returns none if any affected action can't wait.
     private List<PlannedAction> delayedWith(PlannedAction stop) {
         List<PlannedAction> delayed = List.of(stop);
+        // Each delayed action may delay further ones, so repeat until the set no longer grows.
         while (true) {
             var later = paths.withSuccessors(delayed);
             if (later.stream().anyMatch(this::cannotWait)) return List.of();

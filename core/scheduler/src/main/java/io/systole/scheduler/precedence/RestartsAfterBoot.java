@@ -48,6 +48,8 @@ public final class RestartsAfterBoot {
     /// @return whether the draft has changed
     public boolean add() {
         if (draft.actions().stream().noneMatch(this::isBoot)) return false;
+        // These resources don't boot in this transition, because they are still being probed or a
+        // dependant can't be stopped yet. They cause no restart now.
         Set<Primitive> postponed =
                 PostponedBoots.of(situation, needs, this::isProbed, this::isStopped);
         boolean hasChanged = false;
@@ -66,7 +68,9 @@ public final class RestartsAfterBoot {
         return hasChanged;
     }
 
-    /// Orders the dependant's probes before the boots, because a probe that finds the dependant running ends the transition.
+    /// Orders the probes of a dependant that seems to be down before the boots. A probe that finds the dependant running
+    /// ends the transition, so that the next plan can stop the dependant before the boot. `YIELDS` drops an order that
+    /// would close a cycle.
     private void probeFirst(Primitive dependant) {
         for (Action boot : boots(dependant))
             if (!(boot.primitive().orElseThrow().top() instanceof Clone))
@@ -98,6 +102,7 @@ public final class RestartsAfterBoot {
                             .flatMap(it -> draft.all(it, Task.START).stream())
                             .filter(this::isBoot)
                             .toList();
+            // One instance brings a clone up; anything else needs all its members.
             int needed = need.resource() instanceof Clone ? Math.min(1, down.size()) : down.size();
             if (starts.size() < needed) return List.of();
             boots.addAll(starts);
@@ -110,11 +115,13 @@ public final class RestartsAfterBoot {
                 .anyMatch(it -> it.isProbe() && it.isRequired() && it.isRunnable());
     }
 
+    /// Whether the plan stops the resource on this node anyway, and not as the end of a live migration.
     private boolean isStopped(Primitive resource, Node node) {
         return draft.actionsOn(resource, Task.STOP, node).stream()
                 .anyMatch(it -> it.isRequired() && it.isRunnable() && !it.isMigratable());
     }
 
+    /// Whether the action really starts a managed resource that is down.
     private boolean isBoot(Action action) {
         return action.is(Task.START)
                 && action.isRequired()
@@ -125,7 +132,8 @@ public final class RestartsAfterBoot {
                         .isPresent();
     }
 
-    /// Orders the dependant's stop before each boot, and its start after it. A restart replaces any live migration.
+    /// Orders the dependant's stop before each boot, and its start after it. `PULLS_THEN` makes that start required, and
+    /// so the stop too. A restart replaces any live migration.
     private void restart(Primitive dependant, List<Action> boots) {
         for (Action boot : boots) {
             for (Action stop :

@@ -21,7 +21,8 @@ import java.util.Set;
 /// that was known when the resource was read, with the node's own score. In an asymmetric cluster it is empty.
 ///
 /// Resources are read from the CIB in order, and a bundle's nodes are created when the bundle is read. A resource that comes
-/// before the bundle has entries for these nodes only if the CIB lists them as nodes.
+/// before the bundle has entries for these nodes only if the CIB lists them as nodes. These rules have no purpose of their
+/// own: they reproduce the tables of Pacemaker's scheduler, which depend on the order of reading.
 final class InitialScores {
     /// The score of a bundled instance for its own replica's node, as in Pacemaker.
     private static final Score INSIDE = new Score(500);
@@ -35,12 +36,13 @@ final class InitialScores {
             configuredNodes.add(node.name());
     }
 
+    /// Returns the tables, by resource index.
     static List<NodeScores> of(Inventory inventory, Situation situation) {
         var initial = new InitialScores(inventory);
         var tables = new ArrayList<NodeScores>();
         for (Resource resource : inventory.all()) tables.add(initial.tableOf(resource));
         for (Resource resource : inventory.topLevel())
-            if (resource instanceof Bundle bundle) initial.completeInside(bundle, tables);
+            if (resource instanceof Bundle bundle) initial.confineBundleParts(bundle, tables);
         return tables;
     }
 
@@ -71,8 +73,12 @@ final class InitialScores {
         return !connection.isRemoved() || resource.index() > connection.index();
     }
 
-    /// Adds the entry for a bundle's node, if Pacemaker would have one. Usually it is a ban. The exception is a part of
-    /// the same bundle that was read while the node was still an ordinary node of the CIB.
+    /// Adds the entry for the guest node inside a bundle's container, if Pacemaker would have one.
+    ///
+    /// - A resource that was read after the bundle had created the node has an entry only in an asymmetric cluster. It is a
+    ///   ban.
+    /// - A resource that was read before has an entry only if the CIB lists the node. That is a ban too, except that the
+    ///   parts of the same bundle get the node's own score, and the bundle itself gets no entry.
     private void enterBundleNode(NodeScores table, Node node, Resource resource) {
         boolean isReadAfterNode = resource.index() >= node.bundleNodeSince();
         boolean isEntered =
@@ -105,7 +111,7 @@ final class InitialScores {
 
     /// Confines each bundled instance to its replica's node, and keeps the replicas' connections off remote and guest
     /// nodes.
-    private void completeInside(Bundle bundle, List<NodeScores> tables) {
+    private void confineBundleParts(Bundle bundle, List<NodeScores> tables) {
         for (Bundle.Replica replica : bundle.replicas()) {
             replica.node()
                     .ifPresent(node -> {

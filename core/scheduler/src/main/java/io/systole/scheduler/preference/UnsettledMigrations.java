@@ -24,6 +24,7 @@ final class UnsettledMigrations {
                 ResourceActivity activity = builder.situation().of(primitive);
                 banFailedTargets(primitive, activity, builder);
                 MigrationState state = activity.migration();
+                // A waiting resource is in doubt, or has used up its attempts.
                 if (activity.migrations().decidesNode() && !state.isWaiting())
                     confineTo(
                             primitive, state.node().orElseThrow(), whyNotElsewhere(state), builder);
@@ -42,6 +43,7 @@ final class UnsettledMigrations {
         };
     }
 
+    /// Bans the resource from the targets whose backoff lasts, except from a node on which it is active.
     private static void banFailedTargets(
             Primitive primitive, ResourceActivity activity, ScoreTableBuilder builder) {
         for (AvoidedTarget avoidance : activity.migrations().avoided()) {

@@ -35,6 +35,9 @@ import java.util.function.Function;
 /// Every instance gets a priority from its promotion score and from the locations and colocations for the role. Two things are
 /// added: the clone's own score for the instance's node, and the preferences of resources colocated with the promoted role. The
 /// instances with the highest priorities are promoted, as many as are allowed.
+///
+/// The steps and their order are Pacemaker's, so that the scores are the same. `continuity` adds two exceptions: a held
+/// instance keeps its role, and so does one whose demotion would stop a service for a mere preference.
 public final class RoleChoice {
     /// Whether instances may only keep their roles, because quorum is lost.
     public enum Quorum {
@@ -47,7 +50,8 @@ public final class RoleChoice {
     private final Constraints constraints;
     private final ColocationPartners partners;
 
-    /// The priority of each instance for promotion. An instance with a negative one is not promoted.
+    /// The priority of each instance for promotion. An instance with a negative one is not promoted. It is first summed up
+    /// in the builder's priority of the instance ([#priority]), then copied here, and replaced by the final one in [#sort].
     private final Map<Resource, Score> priorities = new HashMap<>();
 
     private RoleChoice(
@@ -61,6 +65,12 @@ public final class RoleChoice {
         this.partners = partners;
     }
 
+    /// The calculations that the choice shares with the placement.
+    ///
+    /// @param scores reads the promotion scores that the agents have set
+    /// @param colocationScores applies the instance's own colocations
+    /// @param preferences adds the preferences of the resources that are colocated with the clone
+    /// @param influence decides which of those resources count
     /// @param placementOrder decides between instances that are otherwise equal
     /// @param keepsRole tests whether the promoted instance keeps its role against another instance whose promotion score is no
     ///     higher
@@ -72,6 +82,8 @@ public final class RoleChoice {
             Comparator<Resource> placementOrder,
             BiPredicate<Resource, Resource> keepsRole) {}
 
+    /// Decides the next role of each instance, and records it in `builder`.
+    ///
     /// @param beforeSorting called before the instances are sorted; from then on the clone represents its bundle in
     ///      colocations
     public static void choose(
@@ -83,6 +95,7 @@ public final class RoleChoice {
             Quorum quorum,
             Runnable beforeSorting) {
         var choice = new RoleChoice(clone, builder, constraints, partners);
+        // From here on, the counter of a node is the number of instances that are promoted there.
         builder.scores(clone).resetCounters();
         for (Resource instance : builder.children(clone)) choice.prioritize(instance, helpers);
         beforeSorting.run();
@@ -93,6 +106,7 @@ public final class RoleChoice {
     /// Computes the instance's priority from its promotion score, and from the locations and colocations for the promoted
     /// role. Without a promotion score it is −1, so that the instance is promoted only if a constraint favours it.
     private void prioritize(Resource instance, Helpers helpers) {
+        // In a promotable clone, "started" means unpromoted.
         if (builder.currentRole(instance) == Role.STARTED)
             instance.forEachPrimitive(primitive -> {
                 if (builder.currentRole(primitive) == Role.STARTED)
@@ -100,6 +114,7 @@ public final class RoleChoice {
             });
         var location = builder.location(instance);
         if (location.isEmpty()) return;
+        // The next role may be decided already, for example by `target-role` or a hold.
         Role next = builder.nextRole(instance);
         switch (next) {
             case UNKNOWN, STARTED ->
@@ -118,7 +133,7 @@ public final class RoleChoice {
         priorities.put(instance, next == Role.PROMOTED ? Score.INFINITY : priority(instance));
     }
 
-    /// Returns the bundle's locations in reverse order, then the clone's own.
+    /// Returns the bundle's locations in reverse order, then the clone's own. The order is Pacemaker's.
     private List<Location> locationsOfClone() {
         var locations = new ArrayList<Location>();
         if (clone.parent().orElse(null) instanceof Bundle bundle)
@@ -136,6 +151,8 @@ public final class RoleChoice {
         }
     }
 
+    /// Adds the effect of a colocation to the instance's priority. A group whose members stay together is represented by
+    /// its first member. In any other group each member counts, but only for a colocation that is not mandatory.
     private void applyColocation(
             Resource instance, Colocation colocation, ColocationScores colocationScores) {
         if (!(instance instanceof Group group)) {
@@ -157,6 +174,7 @@ public final class RoleChoice {
         if (total.points() != 0) setPriority(group, priority(group).plus(total));
     }
 
+    /// Records the effect of a colocation on a primitive, and returns what it adds to the priority for promotion.
     private Score apply(Primitive dependent, ColocationScores.Effect effect) {
         if (effect.unplaceable()) builder.evict(dependent);
         builder.changeScores(dependent, effect.scores());
@@ -204,16 +222,18 @@ public final class RoleChoice {
                         .thenComparing(builder::currentRole)
                         .reversed()
                         .thenComparing(helpers.placementOrder());
+        // The order may not be transitive, so the result depends on the algorithm of the sort.
         var sorted = new ArrayList<Resource>(MergeSort.sorted(builder.children(clone), order));
         for (int i = 1; i < sorted.size(); i++)
-            if (keepsRole(sorted.get(i), sorted.getFirst(), helpers))
+            if (staysPromoted(sorted.get(i), sorted.getFirst(), helpers))
                 sorted.addFirst(sorted.remove(i));
         builder.reorder(clone, sorted);
     }
 
-    /// Whether the only promoted instance keeps its role against a better ranked rival. It never does if the agent gives
-    /// the rival a higher promotion score.
-    private boolean keepsRole(Resource instance, Resource rival, Helpers helpers) {
+    /// Whether the only promoted instance keeps its role against a better ranked rival, so that a service which runs with
+    /// that role is not stopped for a mere preference. It never does if the agent gives the rival a higher promotion score.
+    /// The last test also records the skipped move for `why`.
+    private boolean staysPromoted(Resource instance, Resource rival, Helpers helpers) {
         Function<Resource, Score> byAgent =
                 it ->
                         builder.location(it)

@@ -25,7 +25,10 @@ import java.util.Map;
 /// it comes after the connection's start, or before its stop. If the connection can't be had, the node's fencing is
 /// requested.
 ///
-/// The flag `CLUSTER_MADE` is needed because any other order between a guest node and its own VM is dropped.
+/// `side` makes one end of an order. `PLAIN` only puts two actions in sequence. With `GATE` the later action can't run
+/// unless the earlier one can, and with `PULLS_THEN` it is required if the earlier one is. `CLUSTER_MADE` is needed because
+/// any other order between a guest node and its own VM is dropped. The rules are Pacemaker's, except where they name
+/// `continuity`.
 public final class RemoteNodeOrders {
     private final PlanDraft draft;
     private final Situation situation;
@@ -51,7 +54,7 @@ public final class RemoteNodeOrders {
                     && RemoteState.of(node, situation, assignment) == RemoteState.FAILED) {
                 lost.add(
                         new RecoveryNeed.FencingWanted(
-                                node, FencingReason.OfNode.CONNECTION_HAS_NO_HOST, false));
+                                node, FencingReason.OfNode.CONNECTION_HAS_NO_HOST, /* considerPriorityDelay= */ false));
             }
         }
         planning.markLost(lost);
@@ -67,12 +70,13 @@ public final class RemoteNodeOrders {
     }
 
     private void requestFencing(Node node, FencingReason reason) {
-        demands.putIfAbsent(node, new RecoveryNeed.FencingWanted(node, reason, false));
+        demands.putIfAbsent(node, new RecoveryNeed.FencingWanted(node, reason, /* considerPriorityDelay= */ false));
     }
 
     private void order(Action action) {
         if (action.primitive().isEmpty() || action.isPseudo()) return;
         Primitive resource = action.primitive().get();
+        // The failures of a connection are cleared before it is started again.
         if (action.is(Task.CLEAR_FAILCOUNT) && resource.isConnection()) {
             draft.order(side(action), side(resource, Task.START), OrderFlag.PLAIN);
             return;
@@ -93,6 +97,8 @@ public final class RemoteNodeOrders {
         else onRemote(action, node, connection);
     }
 
+    /// Orders an action on a guest node, whose VM or container is `launcher`. A recurring monitor is started again with
+    /// each new connection.
     private void onGuest(Action action, Primitive connection, Primitive launcher) {
         boolean launcherFailed = situation.of(launcher).failed();
         switch (action.task()) {
@@ -122,13 +128,15 @@ public final class RemoteNodeOrders {
         }
     }
 
-    /// Whether the guest node is connected. Under `continuity` the node is then probed before its connection stops.
+    /// Whether the policy is `continuity` and the guest node is connected. The node is then probed before its connection
+    /// stops.
     private boolean isOpen(Primitive connection) {
         return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
                 && situation.of(connection).isActive();
     }
 
-    /// Whether the connection is closed while the resources inside keep running, as after an aborted migration.
+    /// Whether the connection is closed while the resources inside keep running, as after an aborted migration. That
+    /// happens only under `continuity`.
     private boolean isClosed(Primitive connection) {
         return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
                 && !situation.of(connection).isActive();
@@ -146,6 +154,8 @@ public final class RemoteNodeOrders {
                     FencingReason.OfNode.ACTIVE_BEHIND_CLOSED_CONNECTION);
     }
 
+    /// Orders an action on a remote node, by the state that the node's connection has during the transition. A recurring
+    /// monitor is started again with each new connection.
     private void onRemote(Action action, Node node, Primitive connection) {
         RemoteState state = RemoteState.of(node, situation, assignment);
         switch (action.task()) {
@@ -155,8 +165,9 @@ public final class RemoteNodeOrders {
                 else afterConnection(action, connection);
             }
             case Task.STOP, Task.MIGRATE_TO, Task.MIGRATE_FROM ->
-                    orderDeparture(action, node, connection, state);
+                    orderStopOrMigration(action, node, connection, state);
             case Task.DEMOTE -> {
+                // A demotion needs an order only if the connection has to be opened first.
                 if (state == RemoteState.RECONNECTING || state == RemoteState.UNKNOWN)
                     afterConnection(action, connection);
             }
@@ -170,7 +181,7 @@ public final class RemoteNodeOrders {
 
     /// Orders a stop or migration: before the connection ends if that still works, otherwise after it has been opened
     /// again.
-    private void orderDeparture(Action action, Node node, Primitive connection, RemoteState state) {
+    private void orderStopOrMigration(Action action, Node node, Primitive connection, RemoteState state) {
         switch (state) {
             case ALIVE, STOPPED -> leavingBeforeConnectionEnds(action, connection);
             case RECONNECTING -> afterConnection(action, connection);

@@ -14,7 +14,8 @@ import java.util.List;
 /// node is alive if its VM is: the resources inside keep running, and the connection is opened where the VM runs. While
 /// nodes are still being probed for the VM, nothing is done to the connection and to the resources inside.
 record DisconnectedGuests(SituationBuilder builder, MigrationStates migrations) {
-    /// Whether only the connection is missing. Call this after the histories of all cluster nodes have been read.
+    /// Whether the guest node lacks only its connection: that has not failed, and the VM runs or is still being probed for.
+    /// Call this after the histories of all cluster nodes have been read.
     boolean isAlive(Node guest) {
         if (!keepsGuestNodes() || guest.kind() != Node.Kind.GUEST || guest.launcher().isEmpty())
             return false;
@@ -46,15 +47,15 @@ record DisconnectedGuests(SituationBuilder builder, MigrationStates migrations) 
         }
     }
 
-    /// The connection counts as open on the host where the VM is assumed to run. The guest node counts as joining: it exists, but
-    /// nothing may start on it yet.
+    /// Keeps the guest node's connection and resources where they are. The connection counts as open on `host`, where the
+    /// VM is assumed to run. The guest node counts as joining (`pending`): it exists, but nothing may start on it yet.
     private void leaveAlone(Node guest, Node host) {
         Primitive connection = guest.connection().orElseThrow();
         var activity = builder.of(connection);
         if (activity.failed) return;
         if (activity.active.isEmpty()) {
             activity.role = Role.STARTED;
-            new ActivityRecorder(builder).add(connection, builder.of(host), false);
+            new ActivityRecorder(builder).add(connection, builder.of(host), /* failed= */ false);
         }
         keepOn(activity, activity.active.getFirst());
         builder.of(guest).pending = true;

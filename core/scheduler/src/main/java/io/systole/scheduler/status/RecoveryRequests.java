@@ -19,7 +19,9 @@ final class RecoveryRequests {
         return fencing;
     }
 
-    /// If the node can no longer run the stop, it must be fenced.
+    /// Requests a stop of the resource. If it is managed and the node can no longer run the stop, its fencing is requested
+    /// too, unless the node is unclean, and so due for fencing already. An offline guest node counts as unreachable only if
+    /// its VM must be restarted (`needsReset`).
     void stop(Primitive resource, NodeConditionBuilder node) {
         builder.recoveryNeeds.add(new RecoveryNeed.StopWanted(resource, node.node));
         boolean unreachable = !node.online && (!node.node.isGuest() || node.needsReset);

@@ -44,13 +44,15 @@ final class RemoteNodeConditions {
         }
     }
 
+    /// Whether the connection is active on just one host, which is offline and still to be fenced.
     private boolean isOnlyOnLostHost(ActivityBuilder connection) {
         if (connection.active.size() != 1) return false;
         var host = builder.of(connection.active.getFirst());
         return !host.online && host.unclean;
     }
 
-    /// Reads the node's state and transient attributes. A node whose connection is unmanaged counts as in maintenance.
+    /// Reads the node's state and transient attributes. A node whose connection is unmanaged counts as in maintenance. A
+    /// node with a recorded state is not unclean, unless it needs a reset.
     void readAttributes(NodeConditionBuilder node, NodeState state) {
         node.recordedMaintenance =
                 LenientParser.atLeast(state.attribute("node_in_maintenance").orElse("0"), 0) != 0;
@@ -79,7 +81,8 @@ final class RemoteNodeConditions {
         }
     }
 
-    /// Call this after everything has been read. A node that shuts down stops its connection, too.
+    /// Completes the condition of a remote or guest node. Call this after the whole status has been read. A node that shuts
+    /// down stops its connection, too. If the node's history was not read, [#judge] now decides whether the node is online.
     void settle(Node node) {
         Optional<Primitive> connection = node.connection();
         if (!node.isPacemakerRemote()) return;

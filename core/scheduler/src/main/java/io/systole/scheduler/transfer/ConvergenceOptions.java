@@ -22,7 +22,7 @@ public record ConvergenceOptions(boolean throttles, Duration maxPause) {
     public static ConvergenceOptions of(
             Policy policy, Primitive vm, Map<String, String> parameters) {
         if (!policy.has(Behavior.CONVERGE_BUSY_GUESTS) || !isQemu(vm, parameters))
-            return new ConvergenceOptions(false, Duration.ZERO);
+            return new ConvergenceOptions(/* throttles= */ false, /* maxPause= */ Duration.ZERO);
         // The administrator may have set the pause already: by `migration_downtime`, or by
         // `--timeout`, after which virsh pauses the guest until it has arrived. Post-copy converges
         // without a longer pause.

@@ -32,10 +32,10 @@ public record MigrationOptions(int attempts, Duration backOff, Duration longestB
                 time(resource, "migration-backoff-max").orElse(LONGEST));
     }
 
-    /// Whether `on-fail` of `migrate_to` or `migrate_from` leaves the handling of a failure to the policy. (RESET_REMOTE is only
-    /// the default for connections.)
+    /// Whether `on-fail` of `migrate_to` or `migrate_from` leaves the handling of a failure to the policy. It does so if it
+    /// is `ignore` or has a default value: `restart`, or `RESET_REMOTE` for the connection to a remote node.
     public static boolean leavesFailureToPolicy(OperationOptions operation) {
-        return switch (operation.onFail(true)) {
+        return switch (operation.onFail(/* managed= */ true)) {
             case IGNORE, RESTART, RESET_REMOTE -> true;
             case DEMOTE, RESTART_CONTAINER, BAN, BLOCK, STOP, STANDBY, FENCE -> false;
         };

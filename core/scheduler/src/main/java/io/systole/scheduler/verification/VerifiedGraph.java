@@ -20,7 +20,7 @@ public record VerifiedGraph(
     }
 
     /// Verifies the graph and removes the offending steps. The graph is verified again after each removal: a resource whose
-    /// departure was removed still needs its dependencies.
+    /// stop or migration was removed stays on its node, and still needs its dependencies there.
     public static VerifiedGraph of(
             Situation situation, Constraints constraints, TransitionGraph planned) {
         var prevented = new ArrayList<PlanViolation>();

@@ -23,7 +23,10 @@ final class FixSearch {
     private final RemedySimulator simulator;
     private final RemedyFilter filter;
     private final Goal goal;
+
+    /// Gives the finder that proposes remedies for a plan.
     private final Function<Schedule, RemedyFinder> finder;
+
     private final int budget;
 
     /// The value of the simulator's count of plans at which the budget is used up.
@@ -49,6 +52,7 @@ final class FixSearch {
         Fix best = null;
         for (List<Remedy> step : steps()) {
             if (simulator.plans() >= lastPlan) break;
+            // A later step is no better if the best fix interrupts nothing, or is milder.
             if (best != null
                     && (interruptions(best.remedies()) == 0
                             || tier(step).compareTo(tier(best.remedies())) > 0)) break;
@@ -74,9 +78,12 @@ final class FixSearch {
         return Collections.max(List.of(step.getFirst().harm(), Remedy.Harm.RELAXATION));
     }
 
-    /// Returns the candidate steps, the mildest first.
+    /// Returns the candidate steps, the mildest first. Of equally mild ones, a change of the configuration comes before a
+    /// repair.
     private List<List<Remedy>> steps() {
         var steps = new LinkedHashMap<Object, List<Remedy>>();
+        // Remedies with an equal `step()` form one step. If that key is the change itself, the
+        // remedy stands alone, and only a few of each kind and harm are tried.
         var alike = new HashMap<Object, Integer>();
         for (Remedy remedy : proposed(simulator.original())) {
             Object step = remedy.step();
@@ -97,6 +104,7 @@ final class FixSearch {
         return finder.apply(plan).of(goal.causes(plan.explanation()));
     }
 
+    /// Joins two lists of remedies, and keeps only the first remedy for each subject.
     private static List<Remedy> union(List<Remedy> some, List<Remedy> more) {
         var all = new ArrayList<>(some);
         for (Remedy remedy : more)
@@ -117,7 +125,8 @@ final class FixSearch {
         return more.size() > step.size() ? extended(more, extensions - 1) : Optional.empty();
     }
 
-    /// Drops the remedies that the goal does not need, unless that would cost more than the whole search.
+    /// Drops the remedies that the goal does not need. Each test takes a plan, so a step with more remedies than the budget
+    /// is left as it is.
     private List<Remedy> withoutRedundant(List<Remedy> step) {
         if (step.size() == 1 || step.size() > budget) return step;
         for (Remedy spare : step.reversed()) {

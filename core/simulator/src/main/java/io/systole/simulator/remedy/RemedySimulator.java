@@ -33,7 +33,10 @@ final class RemedySimulator {
     private final List<Outcome> outcomes;
     private final Map<List<Change>, Attempt> known = new HashMap<>();
     private final boolean isLarge;
+
+    /// The CIB to which the remedies are applied; for a large cluster it is pruned.
     private @Nullable Cib document;
+
     private @Nullable ConstraintEffects effects;
     private @Nullable DrainSimulator drains;
     private int plans;
@@ -91,6 +94,7 @@ final class RemedySimulator {
         return CibReader.fromTree(root, input.cib());
     }
 
+    /// Returns the result of applying these remedies together.
     Attempt of(List<Remedy> remedies) {
         return known.computeIfAbsent(remedies.stream().map(Remedy::change).toList(), this::attempt);
     }
@@ -126,7 +130,8 @@ final class RemedySimulator {
         return outcomes.stream().filter(which).map(Outcome::name).collect(Collectors.toSet());
     }
 
-    /// Returns the interrupted resources that would have kept running without the remedies.
+    /// Returns the interrupted resources that would have kept running without the remedies. A resource that ran only on
+    /// lost hosts is down already, and does not count.
     List<Outcome> interrupted(List<Remedy> remedies) {
         var anyway =
                 outcomes.stream()
@@ -139,7 +144,7 @@ final class RemedySimulator {
                 .toList();
     }
 
-    /// Returns the hosts that are fenced only with the remedies.
+    /// Returns the hosts that are fenced only with the remedies. Unfencing (the action `on`) does not count.
     List<NodeName> fenced(List<Remedy> remedies) {
         var anyway = fenced(original);
         return fenced(of(remedies).schedule()).stream().filter(it -> !anyway.contains(it)).toList();
@@ -162,7 +167,7 @@ final class RemedySimulator {
                         .toList();
         if (moves.isEmpty()) return withNextTransition(schedule);
         if (!moves.stream().allMatch(move -> arrives(move, schedule)))
-            return new Attempt(schedule, false, List.of());
+            return new Attempt(schedule, /* lasts= */ false, /* earlier= */ List.of());
         // The constraint of a move is removed after the arrival. The resource must stay without it.
         List<Change> rules =
                 moves.stream()
@@ -171,12 +176,13 @@ final class RemedySimulator {
                                         RequestedLocation.PREFER + it.resource()))
                         .toList();
         Schedule next = plan(changed(schedule.input().with(Simulation.after(schedule)), rules));
-        return new Attempt(
-                schedule, moves.stream().allMatch(move -> arrives(move, next)), List.of());
+        boolean lasts = moves.stream().allMatch(move -> arrives(move, next));
+        return new Attempt(schedule, lasts, /* earlier= */ List.of());
     }
 
     /// Plans the next transition too if this one starts or promotes resources. They may be what a held resource needs on its
-    /// target node, so that the held resource can move in the next transition.
+    /// target node, so that the held resource can move in the next transition. The second plan is used only if it holds
+    /// fewer resources, and the first interrupts nothing that is healthy.
     private Attempt withNextTransition(Schedule schedule) {
         var changes =
                 schedule.explanation().outcomes().stream()
@@ -190,13 +196,14 @@ final class RemedySimulator {
         if (schedule.heldResources().isEmpty()
                 || !prepares
                 || changes.stream().anyMatch(it -> it.disturbed() && it.healthy()))
-            return new Attempt(schedule, true, List.of());
+            return new Attempt(schedule, /* lasts= */ true, /* earlier= */ List.of());
         Schedule next = plan(schedule.input().with(Simulation.after(schedule)));
         return next.heldResources().size() < schedule.heldResources().size()
-                ? new Attempt(next, true, changes)
-                : new Attempt(schedule, true, List.of());
+                ? new Attempt(next, /* lasts= */ true, /* earlier= */ changes)
+                : new Attempt(schedule, /* lasts= */ true, /* earlier= */ List.of());
     }
 
+    /// Whether the resource ends up on the move's node, and without an interruption if the move is to be live.
     private static boolean arrives(Change.Move move, Schedule schedule) {
         return schedule.explanation().outcomes(move.resource()).stream()
                 .allMatch(it ->

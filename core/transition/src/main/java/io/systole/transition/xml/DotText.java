@@ -7,13 +7,13 @@ import io.systole.transition.GraphDiagram.Box;
 /// Writes the diagram of a transition in the language of Graphviz.
 ///
 /// Green steps are part of the transition, blue ones are not needed, red ones can't be done. Pseudo-steps have
-/// orange text. A dashed arrow is an ordering that was not needed.
+/// orange text, those of unmanaged resources purple text. A dashed arrow is an ordering that was not needed.
 public final class DotText {
     private DotText() {}
 
     /// @param everything also draws steps that are not needed or not managed
     public static String write(GraphDiagram diagram, boolean everything) {
-        return write(diagram, everything, false);
+        return write(diagram, everything, /* numbered= */ false);
     }
 
     /// @param numbered adds step ids to the names, to distinguish equal names

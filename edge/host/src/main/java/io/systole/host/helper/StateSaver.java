@@ -32,6 +32,7 @@ final class StateSaver {
 
     /// A save that is running or has ended. Its result is the problem that it has met, if any.
     ///
+    /// @param copy where the copies are kept
     /// @param stamps of the local files when the save began
     /// @param former the result of the save before, which counts until this one has ended
     private record Save(
@@ -44,6 +45,8 @@ final class StateSaver {
             return result.getNow(former);
         }
 
+        /// Whether no new save is due: this one is recent, and neither the place of the copies nor the local files have
+        /// changed.
         boolean isCurrent(StateCopy wanted, List<Optional<FileStamp>> now) {
             Duration lifetime = finding().isPresent() ? RETRY : SAVE_AGAIN;
             return copy.equals(wanted)
@@ -64,6 +67,9 @@ final class StateSaver {
     }
 
     /// Begins a save if one is due, and returns what was wrong with the last one.
+    ///
+    /// @param definition the VM's definition file
+    /// @param guest the XML of the running guest
     Optional<Found> update(String vm, Definition definition, Definition guest) {
         if (definition.stateCopy().isEmpty()) return Optional.empty();
         StateCopy copy = definition.stateCopy().get();
@@ -97,6 +103,8 @@ final class StateSaver {
     private Optional<Found> save(
             String vm, Definition definition, Definition guest, StateCopy copy) {
         try {
+            // Nothing is saved if the guest was started without the hook, and so with other state
+            // than that of the copies.
             if (!keeper.saveRunning(guest, copy))
                 return Optional.of(new Found(vm, Kind.STATE_NOT_RESTORED, ""));
             // The hook finds the state copy in the guest's own XML, so that must match the

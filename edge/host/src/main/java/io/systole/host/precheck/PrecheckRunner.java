@@ -50,7 +50,8 @@ public final class PrecheckRunner {
 
     private static final Duration INTERVAL = PrecheckReport.INTERVAL;
 
-    /// The least time between reports when only the VMs or hosts have changed, because every host logs each report.
+    /// The least time between reports when only the VMs or hosts have changed, because every host logs each report. It is
+    /// also the time after which the prechecks are repeated if the root helper has failed.
     private static final Duration AFTER_A_CHANGE = Duration.ofSeconds(30);
 
     /// How long to wait for the connection tests. If they take longer, a first report is published without their new results.
@@ -60,7 +61,7 @@ public final class PrecheckRunner {
 
     private static final Path INIT = Path.of("/proc/1/stat");
 
-    /// The index in `/proc/PID/stat`, counted after the name of the process.
+    /// The index of the start time in `/proc/PID/stat`, counted after the name of the process.
     private static final int START_TIME = 19;
 
     /// The VMs and target hosts to precheck.
@@ -97,14 +98,23 @@ public final class PrecheckRunner {
 
     private Subjects subjects = new Subjects(List.of(), List.of(), List.of(), List.of(), Set.of());
     private List<DefectFinder.Vm> vms = List.of();
+
+    // What the last report was made from. A difference makes a new report due.
     private Subjects reportedSubjects = subjects;
     private List<PrecheckResult> reportedFiles = List.of();
     private List<PrecheckResult> reportedFindings = List.of();
+
+    // From which CIB, and when, `subjects` and `vms` were computed.
     private @Nullable Element subjectsCib;
     private Instant subjectsAt = Instant.EPOCH;
+
     private Optional<PrecheckReport> published = Optional.empty();
     private boolean hasHelperFailed;
+
+    /// The results of the last tests of the connections to the other hosts.
     private List<PrecheckResult> connections = List.of();
+
+    /// The causes of missed prechecks that have been logged, and still last.
     private Set<String> logged = Set.of();
 
     public PrecheckRunner(
@@ -174,12 +184,16 @@ public final class PrecheckRunner {
         if (isReportDue || (!isRecent && !subjects.equals(reportedSubjects)))
             checkAndPublish(now, request);
         else {
+            // Only the files are due. A changed result is reported at once, unless the VMs or hosts
+            // have changed too: then the report waits for AFTER_A_CHANGE.
             List<PrecheckResult> files = checkFilesAndUpdateFacts(now);
             if (subjects.equals(reportedSubjects) && !files.equals(reportedFiles))
                 checkAndPublish(now, request);
         }
     }
 
+    /// Runs all prechecks, and publishes the report. If the connection tests are slow, a first report goes out without
+    /// them.
     private void checkAndPublish(Snapshot now, long request) throws ToolException, IOException {
         var tests = testConnections();
         further.refresh();
@@ -203,7 +217,7 @@ public final class PrecheckRunner {
         var results = new ArrayList<>(files);
         results.addAll(tested);
         results.addAll(reportedFindings);
-        var report = new PrecheckReport(now.now(), request, boot(), results);
+        var report = new PrecheckReport(now.now(), request, bootId(), results);
         tools.publish(PrecheckReport.TYPE, report);
         // The first report withdraws the signal that the former run of the daemon has ended.
         if (published.isEmpty() && tools.reports(HostSignals.ENDED).containsKey(host))
@@ -227,7 +241,7 @@ public final class PrecheckRunner {
     }
 
     /// Returns an id of this boot. A container shares the kernel's boot id, so the start of process 1 is added, in clock ticks.
-    private static String boot() throws IOException {
+    private static String bootId() throws IOException {
         String kernel = Files.readString(BOOT_ID).strip();
         if (!Files.isReadable(INIT)) return kernel;
         String stat = Files.readString(INIT);
@@ -253,6 +267,8 @@ public final class PrecheckRunner {
                         .collect(Collectors.toSet()));
     }
 
+    /// Begins to test, in parallel, the connections by which this host's VMs would migrate. VMs with the same kind of
+    /// connection share a test.
     private CompletableFuture<List<PrecheckResult>> testConnections() {
         List<NodeName> targets = subjects.targets();
         var all = CompletableFuture.completedFuture(List.<PrecheckResult>of());
@@ -288,8 +304,10 @@ public final class PrecheckRunner {
             tools.reports(PrecheckReport.TYPE)
                     .forEach((other, it) -> results.put(other, it.results()));
         results.put(host, checkFiles(now));
-        // A new defect counts only when two checks in a row have found it.
-        if (facts.checked(now, vms, results)) {
+        // This publishes the facts. A new defect counts only when two checks in a row have found
+        // it.
+        boolean needsConfirmation = facts.checked(now, vms, results);
+        if (needsConfirmation) {
             results.put(host, checkFiles(now));
             facts.checked(cluster.get(), vms, results);
         }
@@ -305,6 +323,8 @@ public final class PrecheckRunner {
         return own;
     }
 
+    /// Has the root helper check the VMs' files. A VM that may migrate but can't be checked here gets the result "not
+    /// ready".
     private List<PrecheckResult> checkFiles(Snapshot before) {
         List<Guest> ready = subjects.files();
         var results = new ArrayList<PrecheckResult>();

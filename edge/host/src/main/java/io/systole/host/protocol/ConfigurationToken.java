@@ -9,6 +9,7 @@ public final class ConfigurationToken {
     private @Nullable Element configuration;
     private String token = "";
 
+    /// Returns the hash. It is computed again only if the configuration is another object than in the last call.
     public String of(Element document) {
         Element present = document.child("configuration").orElse(document);
         if (present != configuration) token = Long.toHexString(hash(present));

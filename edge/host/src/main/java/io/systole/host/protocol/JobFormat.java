@@ -11,7 +11,9 @@ import io.systole.model.LenientParser;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// Formats and parses the state of an outgoing migration, as one line of the root helper's answer.
+/// Formats and parses the state of an outgoing migration, as one line of the root helper's answer. The line is `idle`,
+/// `unknown CAUSE`, `gone CAUSE`, or `copying SHARE REMAINING SENT PAUSE RATE LEFT ROUND THROTTLE`. The last four values of
+/// that are `-` if they are unknown.
 public final class JobFormat {
     private JobFormat() {}
 

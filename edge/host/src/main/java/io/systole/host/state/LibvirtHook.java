@@ -16,7 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Installs and removes Systole's hook in libvirt on this host. Thread-safe.
+/// Installs and removes Systole's hook in libvirt on this host. The hook is a script that libvirt runs for each guest; it
+/// restores and saves the TPM state and UEFI variables. Thread-safe.
 ///
 /// If a security policy forbids libvirt to run a hook, no guest starts, and a restart of libvirt kills those that run. So the hook
 /// exists only while it is needed, and only after a [HookTrial]. It is a regular file, because AppArmor judges the target of a link.
@@ -24,7 +25,7 @@ public final class LibvirtHook {
     /// How long an unneeded hook stays after `systole add` has installed it, because the VM comes later.
     private static final Duration RESERVATION = Duration.ofMinutes(10);
 
-    /// The policy may change, so a hook is tried again after this time, and after each boot.
+    /// The security policy may change, so a hook is tried again after this time, and after each boot.
     private static final Duration TRIAL_LIFETIME = Duration.ofDays(1);
 
     /// The pause after a trial without a result.
@@ -32,7 +33,10 @@ public final class LibvirtHook {
 
     private final Path hook;
     private final Path script;
+
+    /// Holds the marker files, and the lock that keeps other processes from changing the hook at the same time.
     private final HelperDirectories notes;
+
     private final HookTrial trial;
 
     /// The marker file of the last trial that has passed.
@@ -44,8 +48,12 @@ public final class LibvirtHook {
     /// The file with libvirt's refusal of the hook. It outlasts a reboot.
     private final Path refusal;
 
+    /// Why the last attempt to install the hook has failed.
     private volatile String lastFailure = "it is not installed yet";
+
+    /// Present if libvirt could run the hook in the last trial, but the root helper that the hook starts has failed.
     private volatile Optional<String> helperFailure = Optional.empty();
+
     private volatile Instant lastAttempt = Instant.EPOCH;
 
     /// @param root   the directory that holds `etc`, `run` and `var`
@@ -149,8 +157,11 @@ public final class LibvirtHook {
 
     /// Installs the current script, and runs a trial. A new hook stays only if it passes. A hook that was there before
     /// stays unless libvirt refuses it, because guests rely on it.
+    ///
+    /// @return the hook's path, only because an action under the lock must have a result
     private Path placeAndTry() throws IOException {
         boolean keepsHook = isInstalled();
+        // An existing hook is brought up to date even if libvirt is not available for a trial.
         if (keepsHook) place();
         trial.requireLibvirt();
         try {

@@ -13,10 +13,16 @@ import java.util.Optional;
 
 /// Copies one guest's TPM state and UEFI variables between this host and their [SavedState]. A file is replaced atomically, and
 /// keeps its mtime. [StateKeeper] decides when that happens.
+///
+/// A *local* file is the one that libvirt uses on this host. Its *copy* is on shared storage, in a directory named after
+/// the guest's UUID.
 final class StateFiles {
     private final String uuid;
     private final StateCopy copy;
+
+    /// The directory on shared storage that has a subdirectory for each guest.
     private final Path top;
+
     private final List<StateFile> files;
 
     /// @param domain gives the UUID and the files
@@ -32,7 +38,7 @@ final class StateFiles {
     ///
     /// @throws IOException if they are lost
     private Optional<SavedState> open(OwnerCheck owners) throws IOException {
-        Optional<SavedState> saved = SavedState.open(top, uuid, false, owners);
+        Optional<SavedState> saved = SavedState.open(top, uuid, /* creates= */ false, owners);
         if (saved.isPresent() && !saved.get().isBlank()) return saved;
         if (saved.isPresent()) saved.get().close();
         if (!isExpected()) return Optional.empty();
@@ -53,6 +59,8 @@ final class StateFiles {
         return false;
     }
 
+    /// Checks the copies, and changes nothing.
+    ///
     /// @throws IOException if [#restore] would fail because of the copies
     void verify(OwnerCheck owners) throws IOException {
         Optional<SavedState> opened = open(owners);
@@ -67,6 +75,7 @@ final class StateFiles {
         Optional<SavedState> opened = open(new OwnerCheck());
         if (opened.isEmpty()) return;
         try (SavedState saved = opened.get()) {
+            // This first pass throws if a copy is unusable.
             for (StateFile file : files) saved.usableCopy(file);
             for (StateFile file : files) {
                 boolean hasCopy = saved.usableCopy(file).isPresent();
@@ -84,7 +93,7 @@ final class StateFiles {
     /// as `NAME.unsaved`, because it may also hold the state from before a crash.
     private static void restore(StateFile file, SavedState saved) throws IOException {
         GuardedDirectory storage = saved.directory();
-        try (var host = GuardedDirectory.walkTo(file.localDirectory(), true).orElseThrow()) {
+        try (var host = GuardedDirectory.walkTo(file.localDirectory(), /* creates= */ true).orElseThrow()) {
             Optional<PosixFileAttributes> local = host.file(file.localName());
             if (local.isPresent() && isSame(file, host, storage)) return;
             if (local.isPresent() && isNewer(local.get(), storage.file(file.name())))
@@ -102,9 +111,10 @@ final class StateFiles {
         }
     }
 
-    /// Removes the local file, so that libvirt makes a new one.
+    /// Removes a local file whose state an operator has reset, so that libvirt makes a new one. The file is kept as
+    /// `NAME.unsaved`.
     private static void discard(StateFile file, SavedState saved) throws IOException {
-        Optional<GuardedDirectory> opened = GuardedDirectory.walkTo(file.localDirectory(), false);
+        Optional<GuardedDirectory> opened = GuardedDirectory.walkTo(file.localDirectory(), /* creates= */ false);
         if (opened.isEmpty()) return;
         try (GuardedDirectory host = opened.get()) {
             if (host.file(file.localName()).isEmpty()) return;
@@ -164,6 +174,8 @@ final class StateFiles {
         }
     }
 
+    /// Saves one file. For an operator's recovery, the copy that is replaced is kept as `NAME.previous`, and the guest's
+    /// very first copy as `NAME.first`.
     private static void save(StateFile file, SavedState saved, boolean isRunning)
             throws IOException {
         GuardedDirectory storage = saved.directory();
@@ -194,6 +206,8 @@ final class StateFiles {
         }
     }
 
+    /// Gives up a saved state, so that the guest gets a new one at its next start.
+    ///
     /// @param name `tpm` or `nvram`
     void reset(String name) throws IOException {
         try (SavedState saved = SavedState.openOrCreate(top, uuid)) {
@@ -202,7 +216,7 @@ final class StateFiles {
     }
 
     private static GuardedDirectory localDirectory(StateFile file) throws IOException {
-        return GuardedDirectory.walkTo(file.localDirectory(), false)
+        return GuardedDirectory.walkTo(file.localDirectory(), /* creates= */ false)
                 .orElseThrow(() -> new IOException(file.local() + " is missing"));
     }
 
@@ -211,6 +225,7 @@ final class StateFiles {
         return host.checksum(file.localName()).equals(storage.checksum(file.name()));
     }
 
+    /// Whether the local file is newer than its copy. A missing or empty copy counts as older.
     private static boolean isNewer(PosixFileAttributes local, Optional<PosixFileAttributes> saved) {
         return saved.filter(it -> it.size() > 0)
                 .map(it -> local.lastModifiedTime().compareTo(it.lastModifiedTime()) > 0)

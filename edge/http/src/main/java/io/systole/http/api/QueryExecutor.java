@@ -82,13 +82,16 @@ public final class QueryExecutor implements AutoCloseable {
     /// @param key   the cache key, which must contain all that the answer depends on
     <A extends Record> Data<A> cached(Element about, String key, Supplier<A> answer)
             throws InterruptedException {
+        // The prefix keeps the answers for viewers apart, so that no operator waits for a query in
+        // the viewers' queue.
+        String keyWithRole = VIEWER.isBound() + key;
         @SuppressWarnings("unchecked") // Each key has answers of one type.
         Data<A> data =
                 (Data<A>)
                         await(
                                 findOrSubmit(
                                         about,
-                                        VIEWER.isBound() + key,
+                                        keyWithRole,
                                         () -> Data.of(answer.get())));
         return data;
     }
@@ -98,6 +101,7 @@ public final class QueryExecutor implements AutoCloseable {
         return await(submit(work));
     }
 
+    /// Returns how many queries are queued and have not begun.
     int waiting() {
         return threads.getQueue().size() + viewersThread.getQueue().size();
     }
@@ -108,10 +112,10 @@ public final class QueryExecutor implements AutoCloseable {
         document = about;
         var known = answers.get(key);
         if (known != null && !known.isCompletedExceptionally()) return known;
-        var asked = submit(answer);
-        answers.putLast(key, asked);
+        var submitted = submit(answer);
+        answers.putLast(key, submitted);
         if (answers.size() > CACHE_SIZE) answers.pollFirstEntry();
-        return asked;
+        return submitted;
     }
 
     private <T> CompletableFuture<T> submit(Supplier<T> work) {

@@ -15,6 +15,8 @@ import java.util.Optional;
 /// The API routes that set and remove the service check of a VM.
 record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
     private static final String PATH = "/v1/service-checks/{vm}";
+
+    /// The query parameter by which a caller consents to the outages that a change would cause.
     private static final String ACCEPT = "acceptOutages";
 
     /// The request body that sets a service check.
@@ -37,7 +39,7 @@ record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
                                 Verb.DELETE,
                                 PATH,
                                 "Remove that check",
-                                call -> submitCheck(call, Optional.empty(), Optional.empty()))
+                                call -> submitCheck(call, /* spec= */ Optional.empty(), /* timeout= */ Optional.empty()))
                         .with(ACCEPT));
     }
 

@@ -38,7 +38,7 @@ final class SessionRoutes {
                         PATH,
                         Access.EVERYBODY,
                         "Sign in. The answer sets a cookie",
-                        List.of(),
+                        /* queries= */ List.of(),
                         new Content.Data(Credentials.class),
                         new Content.Data(Session.class),
                         call ->
@@ -52,12 +52,13 @@ final class SessionRoutes {
                         PATH,
                         Access.EVERYBODY,
                         "Sign out",
-                        List.of(),
+                        /* queries= */ List.of(),
                         new Content.Nothing(),
                         new Content.Nothing(),
                         call -> {
                             call.token().ifPresent(users::signOut);
-                            return new ApiResponse.Session("", new ApiResponse.Done());
+                            // An empty token deletes the cookie.
+                            return new ApiResponse.Session(/* token= */ "", new ApiResponse.Done());
                         }));
     }
 

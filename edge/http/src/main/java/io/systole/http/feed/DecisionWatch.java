@@ -28,7 +28,7 @@ final class DecisionWatch {
     private void add(Arrival arrival) {
         entries.add(
                 new JournalEntry(
-                        arrival.at(), new CibUpdate(arrival.document(), Optional.empty())));
+                        arrival.at(), new CibUpdate(arrival.document(), /* patch= */ Optional.empty())));
     }
 
     /// Records the new CIBs, and returns an event for each decision that is new, or whose details have changed.
@@ -38,10 +38,11 @@ final class DecisionWatch {
     List<Event> after(List<Arrival> arrivals, boolean isAtRest) {
         arrivals.forEach(this::add);
         var news = new ArrayList<Event>();
-        ClusterHistory.of(entries).decisions().stream()
-                .map(Decision::of)
-                .filter(decision -> !decision.equals(reported.put(decision.number(), decision)))
-                .forEach(decision -> news.add(new Event.Decided(decision)));
+        for (var past : ClusterHistory.of(entries).decisions()) {
+            Decision decision = Decision.of(past);
+            Decision former = reported.put(decision.number(), decision);
+            if (!decision.equals(former)) news.add(new Event.Decided(decision));
+        }
         if (isAtRest || entries.size() > MAX_CIBS) {
             entries.subList(0, entries.size() - 1).clear();
             reported.clear();

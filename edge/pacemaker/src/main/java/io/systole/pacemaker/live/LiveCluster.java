@@ -45,11 +45,14 @@ import java.util.function.Function;
 public final class LiveCluster implements Cluster, AutoCloseable {
     private static final Duration FIRST_CIB_TIMEOUT = Duration.ofSeconds(10);
 
+
+    /// How long to wait for the first CIB on a slow host.
     private static final Duration SLOW_HOST_TIMEOUT = Duration.ofMinutes(2);
 
     /// How long a change may take to reach this host's copy of the CIB.
     private static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(5);
 
+    /// How long [#confirmState] waits for this host's copy to reach the cluster's version.
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofMillis(200);
 
     /// How often a change is tried. Each status update raises the CIB's version, and so invalidates a patch.
@@ -134,7 +137,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public ClusterReply change(Element basis, Element changed) {
-        return change(basis, changed, Optional.empty());
+        return change(basis, changed, /* user= */ Optional.empty());
     }
 
     @Override
@@ -176,6 +179,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
                         it -> CibVersion.of(it).compareTo(dcVersion.next()) >= 0, ARRIVAL_TIMEOUT);
                 return ClusterReply.accepted();
             } catch (ToolException problem) {
+                // OUTDATED: the CIB has changed since its version was read, so the patch is made
+                // again.
                 if (problem.reason() != Reason.OUTDATED)
                     return new ClusterReply.Refused(
                             Secrets.of(now, changed)
@@ -240,6 +245,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         return reports.of(this, Instant.now(), () -> reader.reports(document(), problem()));
     }
 
+    /// Reads the hosts' reports anew, and returns whether this copy of the CIB is current, so that a command may rely on
+    /// this connection instead of opening its own.
     @Override
     public boolean confirmState() {
         reports.clear();

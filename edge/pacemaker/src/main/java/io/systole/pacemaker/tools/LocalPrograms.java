@@ -48,12 +48,12 @@ final class LocalPrograms implements Programs {
 
     @Override
     public Result run(Duration timeout, List<String> command) throws ToolException {
-        return run(timeout, false, command);
+        return run(timeout, /* isPatient= */ false, command);
     }
 
     @Override
     public Result runPatiently(Duration timeout, List<String> command) throws ToolException {
-        return run(timeout, true, command);
+        return run(timeout, /* isPatient= */ true, command);
     }
 
     /// Runs a program to its end.

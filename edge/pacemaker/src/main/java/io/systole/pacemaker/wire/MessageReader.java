@@ -36,6 +36,7 @@ public final class MessageReader {
             throw new MalformedMessageException(
                     "%d bytes are too few for a message".formatted(bytes.length));
         var header = ByteBuffer.wrap(bytes).order(LITTLE_ENDIAN);
+        // Both layouts have the version 1, but at different offsets.
         if (header.get(HeaderLayout.OLD_VERSION) == 1) return Optional.of(readOld(bytes, header));
         if (header.get(HeaderLayout.VERSION) == 1) return readPart(bytes, header);
         throw new MalformedMessageException("a message of an unknown version");
@@ -48,10 +49,11 @@ public final class MessageReader {
         int compressed = header.getInt(HeaderLayout.COMPRESSED_LENGTH);
         byte[] sent = textOf(bytes, compressed > 0 ? compressed : length);
         if (compressed > 0 && (length < 0 || length > limits.bytes())) throw tooLarge();
+        // The header's length includes the zero byte that ends the text.
         var text =
                 compressed > 0
                         ? MessageText.compressed(sent, Math.max(0, length - 1))
-                        : MessageText.plain(withoutZero(sent));
+                        : MessageText.plain(withoutTrailingZeros(sent));
         return new Message(
                 header.getInt(HeaderLayout.NUMBER), HeaderLayout.UNTIL_3_0_0, flags, text);
     }
@@ -61,7 +63,7 @@ public final class MessageReader {
             throws MalformedMessageException {
         int flags = header.getInt(HeaderLayout.FLAGS);
         int number = header.getInt(HeaderLayout.NUMBER);
-        byte[] text = withoutZero(textOf(bytes, header.getInt(HeaderLayout.TEXT_LENGTH)));
+        byte[] text = withoutTrailingZeros(textOf(bytes, header.getInt(HeaderLayout.TEXT_LENGTH)));
         if (!MessageFlags.has(flags, MessageFlags.PART)) {
             forgetParts();
             return Optional.of(
@@ -113,7 +115,7 @@ public final class MessageReader {
         return text;
     }
 
-    private static byte[] withoutZero(byte[] text) {
+    private static byte[] withoutTrailingZeros(byte[] text) {
         int length = text.length;
         while (length > 0 && text[length - 1] == 0) length--;
         return length == text.length ? text : java.util.Arrays.copyOf(text, length);
