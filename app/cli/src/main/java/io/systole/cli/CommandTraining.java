@@ -49,7 +49,10 @@ public final class CommandTraining {
             server.bind(UnixDomainSocketAddress.of(socket));
             var request =
                     new OutputRequest(
-                            new Query.Why("db"), /* isJson= */ false, Display.PORTABLE, AnsiColors.NONE);
+                            new Query.Why("db"),
+                            /* isJson= */ false,
+                            Display.PORTABLE,
+                            AnsiColors.NONE);
             Thread requester =
                     Thread.ofPlatform()
                             .start(() ->

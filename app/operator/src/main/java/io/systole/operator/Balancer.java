@@ -42,7 +42,8 @@ record Balancer(
                         cluster.reports());
         Optional<BalanceMove> move = AutoBalance.due(ClusterView.of(now));
         if (move.isEmpty()) return ClusterReply.accepted();
-        ClusterReply reply = cluster.change(document, move.get().in(now, /* remark= */ Optional.empty()));
+        ClusterReply reply =
+                cluster.change(document, move.get().in(now, /* remark= */ Optional.empty()));
         if (reply.isAccepted())
             log.accept("Load balancing moves %s.".formatted(move.get().sentence()));
         return reply;

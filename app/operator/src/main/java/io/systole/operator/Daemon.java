@@ -43,6 +43,7 @@ final class Daemon {
     private final FailingTasks tasks;
     private final RecurringFailure connection;
     private final HistoryWriter history;
+
     /// Fetches from the other hosts the CIBs that are missing in the journal.
     private final MissedHistory missed;
 
@@ -64,14 +65,21 @@ final class Daemon {
         history = new HistoryWriter(JOURNAL_DIRECTORY, kept, clock, tasks);
         missed =
                 new MissedHistory(
-                        JOURNAL_DIRECTORY, kept, thisHost, new Peers(tools), MissedHistory.PAUSES, log);
+                        JOURNAL_DIRECTORY,
+                        kept,
+                        thisHost,
+                        new Peers(tools),
+                        MissedHistory.PAUSES,
+                        log);
     }
 
     /// Connects to the cluster, waiting for Pacemaker if necessary, and starts the threads of all tasks.
     void start() {
         history.open();
         LiveCluster cluster = connect();
-        log.accept("Connected to the cluster. Its history is written to %s.".formatted(JOURNAL_DIRECTORY));
+        log.accept(
+                "Connected to the cluster. Its history is written to %s."
+                        .formatted(JOURNAL_DIRECTORY));
         PeriodicTask requests = driveRequests(cluster);
         startThread(
                 "requests",

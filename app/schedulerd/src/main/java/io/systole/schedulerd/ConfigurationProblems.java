@@ -16,8 +16,10 @@ final class ConfigurationProblems {
     private static final String NAME = "the configuration";
 
     private final PacemakerLog log;
+
     /// The version attributes of the last configuration that was validated.
     private List<String> version = List.of();
+
     private List<String> logged = List.of();
     private InputSeries series = InputSeries.INPUT;
 

@@ -188,7 +188,8 @@ final class RequestHandler {
         Instant now = clock.instant();
         Cib cib = readCib(request.document());
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
-        var decision = LiveScheduler.decide(cib, now, policy, /* transition= */ 0, request.version());
+        var decision =
+                LiveScheduler.decide(cib, now, policy, /* transition= */ 0, request.version());
         var _ = ConfigurationProblems.of(request.document());
         var _ = decision.schedule().explanation().summary().lines();
         return GraphXml.write(decision.graph());
@@ -322,7 +323,9 @@ final class RequestHandler {
                 InputSeries.ERROR,
                 inputsToKeep(InputSeries.ERROR, document),
                 /* summary= */ List.of(),
-                /* atRest= */ hasWork ? Optional.empty() : Optional.of(DaemonDecision.AtRest.NOTHING),
+                /* atRest= */ hasWork
+                        ? Optional.empty()
+                        : Optional.of(DaemonDecision.AtRest.NOTHING),
                 Optional.of(why),
                 again);
     }

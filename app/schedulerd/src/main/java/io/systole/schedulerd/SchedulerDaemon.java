@@ -36,8 +36,10 @@ final class SchedulerDaemon {
     private static final Duration UNTIL_SAVED = Duration.ofSeconds(10);
 
     private final PacemakerLog log;
+
     /// Ends the process if the work passed to `watch` hangs.
     private final Watchdog watchdog;
+
     private final RequestHandler handler;
     private final DecisionLog decisionLog;
     private final PublishedAttributes published;
@@ -45,10 +47,13 @@ final class SchedulerDaemon {
     private final Map<IpcConnection, MessageReader> readers = new WeakHashMap<>();
     private final LatestRequests requests = new LatestRequests();
     private final RecheckTimer recheck;
+
     /// Makes trial decisions while no request is waiting, so that the JVM has compiled the scheduler when it is needed.
     private final WarmUp warmUp;
+
     private int lastMessageId;
     private int requestsSinceGc;
+
     /// What has ended the deciding thread, if anything has. [#run] rethrows it.
     private volatile @Nullable Throwable failure;
 

@@ -55,7 +55,11 @@ final class WarmUp {
             byte[] text = request(--remaining).getBytes(UTF_8);
             var reading =
                     SchedulerRequest.read(
-                            new Message(/* number= */ 0, HeaderLayout.UNTIL_3_0_0, /* flags= */ 0, MessageText.plain(text)));
+                            new Message(
+                                    /* number= */ 0,
+                                    HeaderLayout.UNTIL_3_0_0,
+                                    /* flags= */ 0,
+                                    MessageText.plain(text)));
             if (!(reading instanceof SchedulerRequest.Reading.Asked(var request)))
                 throw new IllegalStateException("the example is no question: " + reading);
             var _ = new SchedulerReply(request, planning.apply(request), /* input= */ "").toXml();

@@ -61,6 +61,7 @@ public final class DaemonReportsCache {
 
     private Circumstances circumstances = new Circumstances(List.of(), false, false);
     private Instant queriedAt = Instant.EPOCH;
+
     /// When the costly reports were last queried, too: the votes and the fencing history.
     private Instant allQueriedAt = Instant.EPOCH;
 

@@ -33,7 +33,10 @@ public final class LiveScheduler {
         VerifiedGraph verified =
                 policy.has(Behavior.CHECK_PLAN)
                         ? schedule.verifiedGraph()
-                        : new VerifiedGraph(schedule.graph(), /* prevented= */ List.of(), /* accepted= */ List.of());
+                        : new VerifiedGraph(
+                                schedule.graph(),
+                                /* prevented= */ List.of(),
+                                /* accepted= */ List.of());
         TransitionGraph graph =
                 policy.has(Behavior.CHECK_PLAN)
                         ? ControllerGraph.withFencingFirst(

@@ -96,9 +96,12 @@ final class ReplanningLoop {
         for (List<Hold> holds :
                 Stream.concat(Stream.of(all), all.stream().map(List::of)).distinct().toList()) {
             Holds others = plan.holds().without(holds.stream().map(Hold::resource).toList());
-            Result waiting = runRounds(planning.apply(others.with(holds, /* moreBans= */ List.of())));
+            Result waiting =
+                    runRounds(planning.apply(others.with(holds, /* moreBans= */ List.of())));
             if (waiting.plan().holds().inPlace().containsAll(holds)
-                    && waiting.plan().cost().isNoHigherThan(plan.cost(), /* mayDelayShutdown= */ true)
+                    && waiting.plan()
+                            .cost()
+                            .isNoHigherThan(plan.cost(), /* mayDelayShutdown= */ true)
                     && waiting.plan().urgent().includesBesideShutdowns(plan.urgent()))
                 return withJobsAwaited(waiting);
         }
@@ -128,7 +131,9 @@ final class ReplanningLoop {
             List<Holds.Ban> useful = TargetRotation.usefulIn(other.plan().feasible(), bans);
             // If the bans keep a VM from migrating at all, try again without that VM's bans.
             if (useful.size() < bans.size()) bans = useful;
-            else if (other.plan().cost().isNoHigherThan(best.plan().cost(), /* mayDelayShutdown= */ false))
+            else if (other.plan()
+                    .cost()
+                    .isNoHigherThan(best.plan().cost(), /* mayDelayShutdown= */ false))
                 return withTargetsInTurn(other);
             else break;
         }
@@ -150,7 +155,8 @@ final class ReplanningLoop {
         for (List<Hold> holds : migrations.forUrgentWork()) {
             // The new plan must cost no more and begin no other migration. It must also keep all
             // urgent work, unless a shutdown may wait for a repeated monitor.
-            Result postponed = runRounds(planning.apply(plan.holds().with(holds, /* moreBans= */ List.of())));
+            Result postponed =
+                    runRounds(planning.apply(plan.holds().with(holds, /* moreBans= */ List.of())));
             if (postponed.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())
                     && (migrations.delaysShutdown()
                             || postponed.plan().urgent().includes(plan.urgent()))
@@ -200,7 +206,11 @@ final class ReplanningLoop {
                         .toList();
         Result best =
                 withoutMoves.orCheaper(
-                        planCandidate(withoutMoves.plan().holds().with(moves, /* moreBans= */ List.of())));
+                        planCandidate(
+                                withoutMoves
+                                        .plan()
+                                        .holds()
+                                        .with(moves, /* moreBans= */ List.of())));
         if (!best.equals(withoutMoves) && moves.size() > 1)
             for (DirectedMove move : moves.stream().limit(MAX_SINGLE_MOVES).toList())
                 best =

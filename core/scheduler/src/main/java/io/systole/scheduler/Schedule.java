@@ -60,6 +60,7 @@ public final class Schedule {
 
     /// The candidate's plan without the actions that could never begin, and without the optional orders.
     private final ImpactAnalysis analysis;
+
     private final Set<PlannedAction> postponedBoots;
     private final ActionPlan plan;
     private final boolean isCutShort;

@@ -88,7 +88,9 @@ public final class CibPruner {
                             .toList());
         if (element.is("status") || element.is("node_state") || element.is("lrm"))
             return element.withChildren(
-                    element.children().stream().map(child -> withoutAbsences(child, removable)).toList());
+                    element.children().stream()
+                            .map(child -> withoutAbsences(child, removable))
+                            .toList());
         return element;
     }
 

@@ -75,8 +75,12 @@ final class ModificationApplier {
             var record = document.node(host.name().value(), /* id= */ Optional.empty());
             if (observed.runningOn(host.name()).contains(name))
                 record.record(
-                        List.of(name), RecordedOperation.of(monitor, agent), /* expected= */ ExitCode.OK, failure);
-            record.countFailure(new OperationKey(name, Task.START, 0), /* fatal= */ true, now, _ -> {});
+                        List.of(name),
+                        RecordedOperation.of(monitor, agent),
+                        /* expected= */ ExitCode.OK,
+                        failure);
+            record.countFailure(
+                    new OperationKey(name, Task.START, 0), /* fatal= */ true, now, _ -> {});
         }
         document.node(name, /* id= */ Optional.empty()).set("in_ccm", "false");
     }

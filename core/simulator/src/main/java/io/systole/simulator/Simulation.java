@@ -83,7 +83,13 @@ public final class Simulation {
                     schedule);
         }
         var before = Scheduler.observe(request.cib(), request.instant());
-        if (isUntouched()) return report(before, /* changed= */ List.of(), /* warnings= */ List.of(), request.cib(), /* schedule= */ null);
+        if (isUntouched())
+            return report(
+                    before,
+                    /* changed= */ List.of(),
+                    /* warnings= */ List.of(),
+                    request.cib(),
+                    /* schedule= */ null);
         var injection = new ModificationApplier(document, () -> before, request.present());
         request.modifications().forEach(injection::apply);
         var input = document.read(request.cib());

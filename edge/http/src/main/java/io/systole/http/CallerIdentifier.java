@@ -23,7 +23,8 @@ record CallerIdentifier(Authenticator signIn, Users users) {
     Optional<User> of(Context context) {
         return switch (Connectors.kind(connection(context).getConnector())) {
             // The loopback port serves only a simulated cluster, where everybody may do everything.
-            case LOOPBACK -> Optional.of(new User(System.getProperty("user.name"), /* mayChange= */ true));
+            case LOOPBACK ->
+                    Optional.of(new User(System.getProperty("user.name"), /* mayChange= */ true));
             case UNIX_SOCKET -> localUser(peer(connection(context)));
             case TLS ->
                     users.find(

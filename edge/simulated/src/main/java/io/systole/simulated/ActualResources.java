@@ -38,8 +38,10 @@ public final class ActualResources {
         int migrations;
         int stops;
         int crashes;
+
         /// How often a second copy or guest was started while the first one still ran.
         int twice;
+
         int outages;
         Duration interrupted = Duration.ZERO;
         @Nullable Instant downSince;

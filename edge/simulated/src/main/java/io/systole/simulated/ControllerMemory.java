@@ -65,7 +65,8 @@ final class ControllerMemory {
         if (former == null || !step.operation().equals(Task.STOP)) return step;
         var attributes = new TreeMap<>(step.attributes());
         attributes.keySet().removeIf(ParameterDigest::isParameter);
-        attributes.putAll(ParameterDigest.parametersAmong(former.attributes(), /* recurring= */ false));
+        attributes.putAll(
+                ParameterDigest.parametersAmong(former.attributes(), /* recurring= */ false));
         return step.as(step.id(), attributes);
     }
 }

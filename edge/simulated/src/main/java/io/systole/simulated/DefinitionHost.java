@@ -31,6 +31,7 @@ public final class DefinitionHost {
 
     /// Identifies the running daemon. It differs from [HostSteps#generation] once that daemon has died.
     private int generation = -1;
+
     private Instant downUntil = Instant.EPOCH;
 
     DefinitionHost(
@@ -93,7 +94,15 @@ public final class DefinitionHost {
         // For `lastFault`, the fault lasts until this restart.
         steps.hinder(Duration.ZERO);
         DefinitionHelper helper = definitions.altered(helper());
-        var follower = new GuestFollower(name, cib, helper, /* areCopiesEqual= */ _ -> true, time::now, UNREAD, /* log= */ _ -> {});
+        var follower =
+                new GuestFollower(
+                        name,
+                        cib,
+                        helper,
+                        /* areCopiesEqual= */ _ -> true,
+                        time::now,
+                        UNREAD,
+                        /* log= */ _ -> {});
         var repairer =
                 new CopyRepairer(
                         name,

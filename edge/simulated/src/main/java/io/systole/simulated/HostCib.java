@@ -15,6 +15,7 @@ final class HostCib implements CibStore {
 
     /// The host's own copy of the CIB, which is used until `detachedUntil`. See [#detach].
     private Element detached = Element.of("cib");
+
     private Instant detachedUntil = Instant.EPOCH;
 
     HostCib(SimulatedCluster cluster, HostSteps steps) {

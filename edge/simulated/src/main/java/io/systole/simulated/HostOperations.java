@@ -80,7 +80,8 @@ final class HostOperations {
                                     node,
                                     key,
                                     step,
-                                    AgentResult.atOnce(key.expectedExitCode(), /* reason= */ "", time.now()),
+                                    AgentResult.atOnce(
+                                            key.expectedExitCode(), /* reason= */ "", time.now()),
                                     controller));
             return;
         }
@@ -215,7 +216,8 @@ final class HostOperations {
         boolean isFatal =
                 step.operation().equals(Task.STOP)
                         || (step.operation().equals(Task.START) && isStartFailureFatal());
-        cibManager.change(node, it -> it.countFailure(operation, isFatal, time.now(), /* log= */ _ -> {}));
+        cibManager.change(
+                node, it -> it.countFailure(operation, isFatal, time.now(), /* log= */ _ -> {}));
     }
 
     private boolean isStartFailureFatal() {
@@ -242,7 +244,9 @@ final class HostOperations {
         if (!resource.provider().equals("pacemaker") || !resource.type().equals("remote")) return;
         var node = new NodeRef(new NodeName(resource.id()), resource.id());
         if (step.operation().equals(Task.START))
-            cibManager.change(node, it -> attributes.restore(node.name(), connected(it, /* isConnected= */ true)));
+            cibManager.change(
+                    node,
+                    it -> attributes.restore(node.name(), connected(it, /* isConnected= */ true)));
         // The stop on the source after a live migration of the connection doesn't disconnect.
         if (step.operation().equals(Task.STOP) && !runsElsewhere(resource.id()))
             cibManager.change(node, it -> connected(it, /* isConnected= */ false));

@@ -50,14 +50,17 @@ final class OrphanedMigrations {
             running.addPausedCopy(resource, source);
         }
         orphans.add(orphan);
-        time.at(isStalled ? time.now().plus(STALL) : due, () -> end(orphan, /* isComplete= */ !isStalled));
+        time.at(
+                isStalled ? time.now().plus(STALL) : due,
+                () -> end(orphan, /* isComplete= */ !isStalled));
     }
 
     /// Ends the migrations whose domain is gone from the source or the target.
     void notice() {
         for (Orphan orphan : List.copyOf(orphans))
             if (!running.isThere(orphan.resource, orphan.source)
-                    || !running.isThere(orphan.resource, orphan.target)) end(orphan, /* isComplete= */ false);
+                    || !running.isThere(orphan.resource, orphan.target))
+                end(orphan, /* isComplete= */ false);
     }
 
     private boolean isIntact(String resource, NodeName source, NodeName target) {

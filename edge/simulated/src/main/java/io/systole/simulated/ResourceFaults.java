@@ -72,13 +72,15 @@ public final class ResourceFaults {
     public void removeDefinition(String resource, NodeName host) {
         agents.removeDefinition(resource, host);
         cluster.facts().wake();
-        if (running.runs(resource, host)) noticeSoon(host, resource, /* exitCode= */ Optional.empty());
+        if (running.runs(resource, host))
+            noticeSoon(host, resource, /* exitCode= */ Optional.empty());
     }
 
     public void restoreDefinition(String resource, NodeName host) {
         agents.restoreDefinition(resource, host);
         cluster.facts().wake();
-        if (running.runs(resource, host)) noticeSoon(host, resource, /* exitCode= */ Optional.empty());
+        if (running.runs(resource, host))
+            noticeSoon(host, resource, /* exitCode= */ Optional.empty());
     }
 
     /// Reports the running migration as aborted, as `systoled` does before it aborts one.
@@ -135,13 +137,15 @@ public final class ResourceFaults {
     /// Lets the next monitors time out although the resource runs.
     public void hangMonitor(String resource, int times) {
         agents.hangMonitors(resource, times);
-        running.host(resource).ifPresent(name -> noticeSoon(name, resource, /* exitCode= */ Optional.empty()));
+        running.host(resource)
+                .ifPresent(name -> noticeSoon(name, resource, /* exitCode= */ Optional.empty()));
     }
 
     /// Lets each monitor of the running resource fail until it is restarted. A probe doesn't notice this.
     public void makeUnhealthy(String resource) {
         agents.makeUnhealthy(resource);
-        running.host(resource).ifPresent(name -> noticeSoon(name, resource, /* exitCode= */ Optional.empty()));
+        running.host(resource)
+                .ifPresent(name -> noticeSoon(name, resource, /* exitCode= */ Optional.empty()));
     }
 
     /// Makes the resource's monitors on the host report soon.

@@ -232,8 +232,15 @@ final class SimulatedAgents {
     int perform(AgentCall call, NodeName host, Instant now) {
         String resource = call.resource();
         if (missingDefinitions.contains(new Copy(resource, host)))
-            return reject(call, /* monitorExitCode= */ ExitCode.NOT_INSTALLED, /* otherExitCode= */ ExitCode.NOT_INSTALLED);
-        if (!call.valid()) return reject(call, /* monitorExitCode= */ ExitCode.ERROR, /* otherExitCode= */ ExitCode.NOT_CONFIGURED);
+            return reject(
+                    call,
+                    /* monitorExitCode= */ ExitCode.NOT_INSTALLED,
+                    /* otherExitCode= */ ExitCode.NOT_INSTALLED);
+        if (!call.valid())
+            return reject(
+                    call,
+                    /* monitorExitCode= */ ExitCode.ERROR,
+                    /* otherExitCode= */ ExitCode.NOT_CONFIGURED);
         // The connection to a remote node can't start while that node is off.
         if (call.is(Task.START)
                 && remoteNodes.stream().anyMatch(it -> it.isSame(resource) && !isUp.test(it)))

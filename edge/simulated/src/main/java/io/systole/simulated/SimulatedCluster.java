@@ -64,8 +64,10 @@ public final class SimulatedCluster implements Cluster {
     private final SimulatedCibManager cibManager;
     private final SequencedMap<NodeName, SimulatedHost> hosts = new LinkedHashMap<>();
     private final List<NodeName> remoteNodes;
+
     /// Where resources really run, whatever the CIB says.
     private final ActualResources running;
+
     private final ConfiguredResources resources;
     private final OrphanedMigrations orphans;
     private final SimulatedAgents agents;
@@ -99,7 +101,8 @@ public final class SimulatedCluster implements Cluster {
                 new OrphanedMigrations(
                         running,
                         time,
-                        (resource, host) -> host(host).reportSoon(resource, /* exitCode= */ Optional.empty()));
+                        (resource, host) ->
+                                host(host).reportSoon(resource, /* exitCode= */ Optional.empty()));
         services = new SimulatedServices(this, time);
         agents =
                 new SimulatedAgents(
@@ -114,7 +117,8 @@ public final class SimulatedCluster implements Cluster {
         var operations = new HostOperations(this::host, cibManager, time, resources, attributes);
         controller = new SimulatedController(this, operations, time, setup.scheduling());
         facts = new SimulatedFacts(this, time, agents);
-        membership = new SimulatedMembership(this, time, cibManager, controller, orphans, attributes);
+        membership =
+                new SimulatedMembership(this, time, cibManager, controller, orphans, attributes);
         resourceFaults = new ResourceFaults(this, agents, orphans);
     }
 
@@ -268,7 +272,9 @@ public final class SimulatedCluster implements Cluster {
             return ClusterReply.accepted();
         Element status = cibManager.current().child("status").orElseGet(() -> Element.of("status"));
         cibManager.configure(
-                cibManager.current().withChildren(CibValues.withStatus(changed, status).children()));
+                cibManager
+                        .current()
+                        .withChildren(CibValues.withStatus(changed, status).children()));
         controller.changed();
         return ClusterReply.accepted();
     }

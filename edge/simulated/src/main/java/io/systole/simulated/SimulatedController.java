@@ -154,7 +154,13 @@ final class SimulatedController {
         String author = new UUID(elections, 0).toString();
         transition =
                 Optional.of(
-                        new Transition(new TransitionKey(/* action= */ 0, transitionNumber, /* expectedExitCode= */ 0, author), graph));
+                        new Transition(
+                                new TransitionKey(
+                                        /* action= */ 0,
+                                        transitionNumber,
+                                        /* expectedExitCode= */ 0,
+                                        author),
+                                graph));
         advance();
     }
 

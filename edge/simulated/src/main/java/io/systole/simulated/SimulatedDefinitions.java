@@ -24,8 +24,10 @@ public final class SimulatedDefinitions implements ActualResources.Listener {
     private final SimulatedCluster cluster;
     private final Map<String, SimulatedGuest> guests = new LinkedHashMap<>();
     private final Map<NodeName, DefinitionHost> hosts = new LinkedHashMap<>();
+
     /// What each starting VM has read. The guest boots from this copy, even if the file changes during the start.
     private final Map<String, Read> starting = new HashMap<>();
+
     private UnaryOperator<DefinitionHelper> alteration = it -> it;
 
     SimulatedDefinitions(SimulatedCluster cluster, SimulatedTime time) {
@@ -40,7 +42,10 @@ public final class SimulatedDefinitions implements ActualResources.Listener {
         for (String vm : cluster.resources().vms()) {
             var guest = new SimulatedGuest(vm);
             guests.put(vm, guest);
-            var first = DefinitionCopy.next(guest.definition(/* definedCpus= */ 1, guest.image()), /* known= */ Stream.empty());
+            var first =
+                    DefinitionCopy.next(
+                            guest.definition(/* definedCpus= */ 1, guest.image()),
+                            /* known= */ Stream.empty());
             hosts.values().forEach(it -> it.copies().put(vm, first));
             Element document = cluster.document();
             cluster.change(

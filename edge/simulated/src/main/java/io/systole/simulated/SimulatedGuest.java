@@ -35,14 +35,19 @@ public final class SimulatedGuest {
     private final List<Boot> boots = new ArrayList<>();
     private String image;
     private int cpus = 1;
+
     /// The number of the latest write.
     private long writes;
+
     /// The number of the latest change of the TPM state.
     private long stateChanges;
+
     /// The change that the TPM state on the host reflects.
     private long state;
+
     /// The change that the copy on shared storage reflects.
     private long savedState;
+
     /// Caches the result of [#live()].
     private @Nullable Definition live;
 

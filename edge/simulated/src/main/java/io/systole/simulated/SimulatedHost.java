@@ -54,6 +54,7 @@ public final class SimulatedHost {
         final Duration interval;
         final Consumer<AgentResult> report;
         AgentResult last;
+
         /// How many runs are scheduled and have not happened yet.
         int dueRuns;
 
@@ -85,6 +86,7 @@ public final class SimulatedHost {
     private final ControllerMemory memory = new ControllerMemory();
     private boolean isOn;
     private boolean broken;
+
     /// Counts the boots, so that a timer from before the last power loss has no effect.
     private int boots;
 
@@ -234,7 +236,8 @@ public final class SimulatedHost {
     /// Completes the call at once, as if there were no fault. Has no effect if the call has ended.
     void finish(Call running) {
         Optional.ofNullable(endings.get(running))
-                .ifPresent(it -> it.end().accept(() -> ended(running, /* fault= */ Optional.empty())));
+                .ifPresent(
+                        it -> it.end().accept(() -> ended(running, /* fault= */ Optional.empty())));
     }
 
     int boots() {
@@ -333,7 +336,8 @@ public final class SimulatedHost {
                                     : exitCode.orElseGet(
                                             () -> agents.perform(monitor.call, name, time.now()));
                     // After an injected result, another run finds the true state.
-                    if (hangs || exitCode.isPresent()) runSoon(monitor, /* exitCode= */ Optional.empty());
+                    if (hangs || exitCode.isPresent())
+                        runSoon(monitor, /* exitCode= */ Optional.empty());
                     if (status == monitor.last.status() && code == monitor.last.exitCode()) return;
                     monitor.last = new AgentResult(status, code, "", time.now(), Duration.ZERO);
                     monitor.report.accept(monitor.last);

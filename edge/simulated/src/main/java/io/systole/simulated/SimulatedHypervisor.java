@@ -51,14 +51,16 @@ record SimulatedHypervisor(
                 .orElseGet(() ->
                         agents.isThere(guest.resource(), host.name())
                                 ? new Idle()
-                                : new Unknown("the domain is not running", /* isGuestGone= */ true));
+                                : new Unknown(
+                                        "the domain is not running", /* isGuestGone= */ true));
     }
 
     private Job job(SimulatedHost.Call call) {
         MigrationProgress progress = call.progress(time.now()).orElse(null);
         if (progress == null) return new Idle();
         if (call.call().lacks(GuestCapability.CONVERGENCE))
-            return new Copying(progress, /* remaining= */ 0, /* sent= */ 0, /* pause= */ Duration.ZERO);
+            return new Copying(
+                    progress, /* remaining= */ 0, /* sent= */ 0, /* pause= */ Duration.ZERO);
         long whole = Duration.between(call.began(), call.due()).toMillis();
         long elapsed = Duration.between(call.began(), time.now()).toMillis();
         long afterFirstPass = elapsed - whole * 2 / 3;

@@ -48,6 +48,7 @@ public final class SimulatedMembership {
 
     /// The hosts that boot again as soon as they have shut down.
     private final Set<NodeName> rebooting = new HashSet<>();
+
     private boolean isFencingBroken;
 
     /// Corosync's `wait_for_all`: whether the cluster has started anew, and not all hosts have been up together since.
@@ -136,7 +137,9 @@ public final class SimulatedMembership {
                 name,
                 it ->
                         attributes.restore(
-                                name, setOnline(name, it.forget(), /* isOnline= */ true).setExpected(true)));
+                                name,
+                                setOnline(name, it.forget(), /* isOnline= */ true)
+                                        .setExpected(true)));
         controller.hostJoined();
     }
 
@@ -311,7 +314,13 @@ public final class SimulatedMembership {
 
     /// Records an operator's confirmation that the host is off.
     void confirmOff(NodeName host) {
-        fencings.add(new PastFencing(host, FenceAction.OFF, /* by= */ Optional.empty(), time.now(), /* worked= */ true));
+        fencings.add(
+                new PastFencing(
+                        host,
+                        FenceAction.OFF,
+                        /* by= */ Optional.empty(),
+                        time.now(),
+                        /* worked= */ true));
         cibManager.change(host, it -> setDown(host, it));
         controller.changed();
     }

@@ -41,7 +41,6 @@ public final class SimulatedServices {
     /// The VMs whose service will die in their next migration.
     private final Set<String> fragile = new HashSet<>();
 
-
     /// The VMs whose service has died in a migration, until they are started again.
     private final Set<String> dead = new HashSet<>();
 
@@ -247,7 +246,8 @@ public final class SimulatedServices {
     }
 
     private FailedCheck noteFailure(String vm, NodeName host, Occasion occasion, String output) {
-        var failure = new FailedCheck(vm, host, cluster.now(), occasion, /* hasRun= */ true, output);
+        var failure =
+                new FailedCheck(vm, host, cluster.now(), occasion, /* hasRun= */ true, output);
         change(FailedCheckNotes.with(cluster.document(), failure));
         return failure;
     }

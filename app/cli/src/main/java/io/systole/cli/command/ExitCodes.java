@@ -14,6 +14,7 @@ public final class ExitCodes {
 
     /// Something would be interrupted, and there is no consent to that.
     public static final int OUTAGE = 11;
+
     /// A host can't be emptied, or the request can't work.
     public static final int BLOCKED = 12;
 

@@ -73,7 +73,13 @@ public record CaseRunner(Policy policy, Instant present) {
     public Map<OutputKind, String> texts(Cib cib, EffectiveTime time) {
         var request =
                 new SimulationRequest(
-                        cib, Depth.EXECUTION, time, /* modifications= */ List.of(), /* failures= */ List.of(), policy, present);
+                        cib,
+                        Depth.EXECUTION,
+                        time,
+                        /* modifications= */ List.of(),
+                        /* failures= */ List.of(),
+                        policy,
+                        present);
         return texts(Simulation.run(request));
     }
 
@@ -90,7 +96,9 @@ public record CaseRunner(Policy policy, Instant present) {
         report.schedule()
                 .ifPresent(schedule -> {
                     texts.put(OutputKind.GRAPH, GraphXml.write(schedule.graph()));
-                    texts.put(OutputKind.DOT, DotText.write(schedule.diagram(), /* everything= */ false));
+                    texts.put(
+                            OutputKind.DOT,
+                            DotText.write(schedule.diagram(), /* everything= */ false));
                 });
         return texts;
     }

@@ -111,7 +111,8 @@ final class DevCluster {
         Optional<BalanceMove> move = dueMove();
         if (move.isEmpty()) return false;
         announce("Load balancing moves %s.".formatted(move.get().sentence()));
-        return change(_ -> move.get().in(operated.snapshot(), /* remark= */ Optional.empty())).isAccepted();
+        return change(_ -> move.get().in(operated.snapshot(), /* remark= */ Optional.empty()))
+                .isAccepted();
     }
 
     private Optional<BalanceMove> dueMove() {

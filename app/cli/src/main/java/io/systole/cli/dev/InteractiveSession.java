@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 /// prints events.
 final class InteractiveSession {
     private static final Duration LONGEST_WAIT = Duration.ofHours(2);
+
     /// Ends a line of a script after which the session does not wait for the cluster.
     private static final String BACKGROUND = "&";
 

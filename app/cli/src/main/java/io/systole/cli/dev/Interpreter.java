@@ -97,7 +97,8 @@ final class Interpreter {
                 var alias =
                         CommandAliases.systoleCommand(first)
                                 .map(it -> CommandAliases.explanation(first, it) + "\n");
-                yield output(alias.orElse("") + runCommandOrFault(CommandAliases.translated(typed)));
+                yield output(
+                        alias.orElse("") + runCommandOrFault(CommandAliases.translated(typed)));
             }
         };
     }

@@ -59,7 +59,11 @@ public final class FenceCommand extends ClusterCommand {
         NodeName target = host(cluster, host.given().get());
         ImpactReport impact = cluster.snapshot().scheduleWithout(target).impact();
         if (change.plan.isGiven()) {
-            var lost = new WhatIf(/* requests= */ List.of(), /* lost= */ List.of(target), /* failedMigrations= */ List.of());
+            var lost =
+                    new WhatIf(
+                            /* requests= */ List.of(),
+                            /* lost= */ List.of(target),
+                            /* failedMigrations= */ List.of());
             print(
                     change.format.render(
                             () -> PlanReport.of(cluster.snapshot(), lost),

@@ -45,6 +45,7 @@ public final class CibFileSearch {
     private final Limits limits;
     private final Predicate<String> wanted;
     private final Consumer<SearchResult> found;
+
     /// Limits how much one file may unpack to, as a guard against decompression bombs.
     private UnpackingBudget budget = new UnpackingBudget();
 

@@ -85,7 +85,8 @@ final class MaintenanceRunCommand extends ClusterCommand {
         var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, MaintenanceRun.begin(cluster.document(), names));
         if (change.noWait.isGiven()) {
-            requests.run(plan, hostWork.runOptions(/* hasCommand= */ false)).ifPresent(MaintenanceRunCommand::fail);
+            requests.run(plan, hostWork.runOptions(/* hasCommand= */ false))
+                    .ifPresent(MaintenanceRunCommand::fail);
             execution.print(
                     "The cluster has the request. To have the work done on each host: "
                             + hostWork.resumption());

@@ -20,7 +20,9 @@ final class MaintenanceStatusCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        new MaintenanceRequests(connect(), /* reason= */ Optional.empty()).status().forEach(out()::println);
+        new MaintenanceRequests(connect(), /* reason= */ Optional.empty())
+                .status()
+                .forEach(out()::println);
         return CommandLine.ExitCode.OK;
     }
 }

@@ -38,7 +38,8 @@ public final class BalanceCommand extends ClusterCommand {
     public Integer call() throws InterruptedException {
         var cluster = connect();
         cluster.cluster().repeatPrechecks();
-        BalancePlan plan = BalancePlan.of(cluster.view(), BalancePlan.MOST_MOVES, /* moved= */ Set.of());
+        BalancePlan plan =
+                BalancePlan.of(cluster.view(), BalancePlan.MOST_MOVES, /* moved= */ Set.of());
         var execution = new RequestExecution(cluster, change, this);
         // With --plan and JSON or YAML, the data replaces these lines.
         if (!change.plan.isGiven() || !change.format.isData())

@@ -74,10 +74,13 @@ final class InputFiles {
     private final List<Head> others = new ArrayList<>();
 
     private final Map<String, SearchResult.Text> cachedMembers = new HashMap<>();
+
     /// The limit for `cachedMembers`, in bytes; see [#HELD_BYTES].
     private final int mostHeld;
+
     private final Consumer<InputProblem> problems;
     private final ProgressBar progress;
+
     /// The size of all archive members that the first pass has seen so far.
     private long memberBytes;
 
@@ -92,7 +95,10 @@ final class InputFiles {
         try (var work =
                 new OrderedExecutor<Read<Head>>(read -> unwrap(read).ifPresent(this::addHead))) {
             for (Path source : sources)
-                new CibFileSearch(limits, /* wanted= */ _ -> true, found -> work.add(headTask(source, found)))
+                new CibFileSearch(
+                                limits,
+                                /* wanted= */ _ -> true,
+                                found -> work.add(headTask(source, found)))
                         .leavingInputsCompressed()
                         .search(source);
             work.finish();

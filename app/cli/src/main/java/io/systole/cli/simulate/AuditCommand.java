@@ -22,7 +22,8 @@ import picocli.CommandLine;
 /// `systole audit`: simulates the drain, failure and return of each host in a CIB file, and reports avoidable outages with fixes.
 public final class AuditCommand extends Command {
     final Value<String> file =
-            options.positional(/* arity= */ "1", String.class, "FILE", "The CIB; - for standard input.");
+            options.positional(
+                    /* arity= */ "1", String.class, "FILE", "The CIB; - for standard input.");
 
     final OutputFormat.Choice layout = OutputFormat.option(options);
 

@@ -10,9 +10,11 @@ import io.systole.control.output.Query;
 
 /// `systole why-not`: explains why a VM does not run on a host.
 public final class WhyNotCommand extends ClusterCommand {
-    private final Value<String> resource = options.positional(/* arity= */ "1", String.class, "VM", "The VM.");
+    private final Value<String> resource =
+            options.positional(/* arity= */ "1", String.class, "VM", "The VM.");
     private final Value<String> host =
-            options.positional(/* arity= */ "1", String.class, "HOST", "The host on which it does not run.");
+            options.positional(
+                    /* arity= */ "1", String.class, "HOST", "The host on which it does not run.");
     private final OutputFormat.Choice layout = OutputFormat.option(options);
     private final DisplayOptions display = DisplayOptions.of(options);
 

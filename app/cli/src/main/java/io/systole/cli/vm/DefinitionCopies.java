@@ -31,10 +31,13 @@ final class DefinitionCopies {
 
     private final TargetHosts hosts;
     private final Map<String, FileHosts> fileHosts;
+
     /// What each host has answered when its copies were read.
     private final Map<NodeName, Map<Call, Reply>> contents;
+
     /// The planned writes on the first host of each file, and on the others; see [#write].
     private final Map<NodeName, List<Call>> firstWrites = new LinkedHashMap<>();
+
     private final Map<NodeName, List<Call>> otherWrites = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
 

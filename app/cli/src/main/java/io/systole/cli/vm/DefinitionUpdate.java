@@ -48,6 +48,7 @@ final class DefinitionUpdate {
 
     /// The changes that [#recordInCib] makes, by VM.
     private final Map<String, UnaryOperator<DefinitionNotes>> noteChanges = new LinkedHashMap<>();
+
     private final List<String> remarks = new ArrayList<>();
     private final List<String> newlyManaged = new ArrayList<>();
 
@@ -86,7 +87,12 @@ final class DefinitionUpdate {
             return new Result(
                     wanted,
                     /* storage= */ List.of(),
-                    /* isChanged= */ copies.plan(vm.file(), wanted.text(), /* inCib= */ Optional.empty(), origin).isWritten()
+                    /* isChanged= */ copies.plan(
+                                            vm.file(),
+                                            wanted.text(),
+                                            /* inCib= */ Optional.empty(),
+                                            origin)
+                                    .isWritten()
                             || !vm.notes().outdatedDisks().isEmpty());
         }
         Optional<StateCopy> formerCopy = former.flatMap(Definition::stateCopy);

@@ -36,8 +36,10 @@ final class DomainInventory {
 
     private final TargetHosts hosts;
     private final List<Guest> configured;
+
     /// What the hosts have reported: that a domain is defined, runs, is suspended, or is named in a file.
     private final List<DomainFact> listed = new ArrayList<>();
+
     /// By host, the definitions of the wanted domains.
     private final Map<NodeName, Map<Call, Reply>> texts;
 

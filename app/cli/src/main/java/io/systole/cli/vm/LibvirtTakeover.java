@@ -101,7 +101,9 @@ final class LibvirtTakeover {
         Definition definition = domain.definition();
         List<HostUse> unsafe = unsafeFiles(domain);
         if (!options.resets().isEmpty()) requireResettable(domain, former);
-        if (unsafe.isEmpty()) return new Prepared(definition, /* obstacle= */ Optional.empty(), /* changesState= */ false);
+        if (unsafe.isEmpty())
+            return new Prepared(
+                    definition, /* obstacle= */ Optional.empty(), /* changesState= */ false);
         // The copy is stored under the domain's UUID, and fits only its firmware, so the definition
         // must name both.
         Definition identified =

@@ -72,8 +72,10 @@ final class VmImporter {
     private final VmResources resources;
     private final List<String> ids = new ArrayList<>();
     private final List<Candidate> candidates = new ArrayList<>();
+
     /// The warnings and explanations that the plan shows.
     private final List<String> remarks = new ArrayList<>();
+
     private final Map<NodeName, List<Call>> autostarts = new LinkedHashMap<>();
 
     VmImporter(TargetHosts hosts, DomainInventory domains, Choices choices) {
@@ -226,7 +228,12 @@ final class VmImporter {
         takeover.removeOwnDefinition(definition);
         Stream.concat(Stream.of(path), definition.stateCopy().map(StateCopy::directory).stream())
                 .forEach(it -> storage.on(vm.home()).resource(it).ifPresent(needs::add));
-        var planned = copies.plan(path, definition.text(), /* inCib= */ Optional.empty(), vm.found().origin());
+        var planned =
+                copies.plan(
+                        path,
+                        definition.text(),
+                        /* inCib= */ Optional.empty(),
+                        vm.found().origin());
         var added =
                 new NewVm(
                         vm.id(),

@@ -38,8 +38,10 @@ public final class HistoryEntry implements Attributed {
     private final int expectedExitCode;
     private final long callId;
     private final long lastChange;
+
     /// The number of the step in the transition graph, from the `transition-key`; 0 if there is none.
     private final long step;
+
     private final StepNumber.Note note;
     private final boolean isLastFailure;
     private final Optional<MigrationReport> report;

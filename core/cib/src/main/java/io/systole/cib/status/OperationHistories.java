@@ -20,6 +20,7 @@ import java.util.Set;
 public final class OperationHistories {
     /// The `node_state` elements by node name. A name may have several.
     private final Map<String, List<NodeState>> states = new LinkedHashMap<>();
+
     /// The entries by node and resource. A node is indexed on first use.
     private final Map<String, Map<String, List<HistoryEntry>>> entries = new HashMap<>();
 

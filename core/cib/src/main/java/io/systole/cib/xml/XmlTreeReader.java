@@ -54,7 +54,8 @@ public final class XmlTreeReader {
 
     public static Parsed parse(InputStream in, String fileName, Limits limits) {
         try {
-            return new Parser(fileName, /* keepsComments= */ false, limits).parse(Encoding.source(in));
+            return new Parser(fileName, /* keepsComments= */ false, limits)
+                    .parse(Encoding.source(in));
         } catch (IOException unreadable) {
             return new Parsed.Broken(XmlErrorText.unreadable(unreadable, fileName));
         }
@@ -62,7 +63,8 @@ public final class XmlTreeReader {
 
     /// Keeps the comments between elements, which Pacemaker counts as children in its patches.
     public static Parsed parseWithComments(Reader in, String fileName) {
-        return new Parser(fileName, /* keepsComments= */ true, Limits.MAXIMUM).parse(new Source.Text(in));
+        return new Parser(fileName, /* keepsComments= */ true, Limits.MAXIMUM)
+                .parse(new Source.Text(in));
     }
 
     public static Parsed parse(Reader in, String fileName) {

@@ -25,7 +25,11 @@ public final class AutoBalance {
     /// Returns the migration to request now, if any.
     public static Optional<BalanceMove> due(ClusterView view) {
         if (!isOn(view.document()) || !isCalm(view)) return Optional.empty();
-        return BalancePlanner.plan(view, /* isAutomatic= */ true, /* mostMoves= */ 1, /* moved= */ Set.of()).moves().stream().findFirst();
+        return BalancePlanner.plan(
+                        view, /* isAutomatic= */ true, /* mostMoves= */ 1, /* moved= */ Set.of())
+                .moves()
+                .stream()
+                .findFirst();
     }
 
     /// Whether all hosts are in service and have measured their load for long enough, no request is under way, and no

@@ -52,6 +52,7 @@ final class BalancePlanner {
     private final boolean isAutomatic;
 
     private final LoadLimits limits;
+
     /// The VMs that have moved already, or that move in this plan. None moves a second time.
     private final Set<String> moved;
 
@@ -72,6 +73,7 @@ final class BalancePlanner {
 
     /// The simulated cluster and its loads after the moves that were accepted so far.
     private Snapshot cluster;
+
     private ClusterLoad loads;
 
     /// Whether the budget of simulations ran out before all candidates were tried.
@@ -87,7 +89,11 @@ final class BalancePlanner {
         List<HostLoad> loads = planner.loads.loads();
         Optional<String> hindrance = hindrance(view);
         if (hindrance.isPresent())
-            return new BalancePlan(/* moves= */ List.of(), /* notes= */ List.of(hindrance.get()), /* before= */ loads, /* after= */ loads);
+            return new BalancePlan(
+                    /* moves= */ List.of(),
+                    /* notes= */ List.of(hindrance.get()),
+                    /* before= */ loads,
+                    /* after= */ loads);
         Optional<List<BalanceMove>> quick =
                 mostMoves > 1 && planner.states.size() > LARGE
                         ? planner.planWithOneSimulation(mostMoves)
@@ -172,7 +178,8 @@ final class BalancePlanner {
             Optional<ClusterLoad.Move> best = candidates().findFirst();
             if (best.isEmpty()) break;
             targets.put(best.get().vm().resource(), best.get().target());
-            moves.add(accept(best.get(), /* all= */ List.of(best.get()), /* migrating= */ List.of()));
+            moves.add(
+                    accept(best.get(), /* all= */ List.of(best.get()), /* migrating= */ List.of()));
         }
         if (moves.isEmpty() || targets.keySet().stream().anyMatch(this::mayMoveOthers))
             return Optional.empty();

@@ -55,7 +55,8 @@ final class CapacityDiagnostic {
                     new Finding(
                             Finding.Severity.WARNING,
                             "Utilization is configured, but has no effect without placement-strategy.",
-                            "The scheduler may start more VMs on a host than fit there." + fixAdvice,
+                            "The scheduler may start more VMs on a host than fit there."
+                                    + fixAdvice,
                             next));
         else
             found.accept(

@@ -74,7 +74,10 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
             view = next;
             activity = present;
         }
-        return new IdleWait(/* atRest= */ true, /* waitingFor= */ Optional.empty(), ClusterProblem.of(view, cluster.status(view)));
+        return new IdleWait(
+                /* atRest= */ true,
+                /* waitingFor= */ Optional.empty(),
+                ClusterProblem.of(view, cluster.status(view)));
     }
 
     /// Describes what the cluster is doing, or will do by itself. Empty if it is idle.

@@ -50,14 +50,18 @@ public final class OperatedCluster {
     private final Cluster cluster;
     private final ClusterTime time;
     private final Function<Optional<Policy>, Policy> policy;
+
     /// The user in whose name changes are made; present only in an instance from [#forRequest].
     private final Optional<String> user;
+
     private final List<Event> events = new ArrayList<>();
 
     /// By default a change does not wait at all.
     private Patience patience = _ -> false;
+
     /// The cached view, and below it the status that was computed from this view.
     private Optional<ClusterView> view = Optional.empty();
+
     private Optional<ClusterStatus> knownStatus = Optional.empty();
 
     /// @param policy takes the policy that the CIB names, and returns the one to use

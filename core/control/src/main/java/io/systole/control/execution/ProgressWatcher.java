@@ -26,16 +26,20 @@ public final class ProgressWatcher {
 
     private final OperatedCluster cluster;
     private final Consumer<Event> listener;
+
     /// The resources and hosts whose events are reported. It grows as events are passed to it.
     private final RequestScope scope = new RequestScope();
+
     private final Map<String, FailedCheck> failedChecks = new LinkedHashMap<>();
 
     /// The VMs that were started again after their service check had failed.
     private final Set<String> restarted = new HashSet<>();
 
     private int reportedEventCount;
+
     /// When something was last reported, or the wait began.
     private Instant lastNews;
+
     private String lastWaitingText = "";
     private List<LeftoverDomain> leftovers = List.of();
 

@@ -49,7 +49,9 @@ public record CopyReport(
         return switch (state) {
             case CURRENT, UNNUMBERED -> notes.withHost(host, /* isOutdated= */ false);
             case OLDER -> notes.withHost(host, /* isOutdated= */ true);
-            case NEWER -> notes.withVersion(version.orElseThrow(), /* lacking= */ isShared ? List.of() : others);
+            case NEWER ->
+                    notes.withVersion(
+                            version.orElseThrow(), /* lacking= */ isShared ? List.of() : others);
             // The file will appear when the cluster starts the VM's storage on this host.
             case MISSING -> isShared ? notes.withHost(host, /* isOutdated= */ false) : notes;
             case EDITED -> notes;

@@ -48,8 +48,10 @@ public final class DefectFinder {
 
     private final NodeName host;
     private Map<Guest, GuestName> names = Map.of();
+
     /// The defects that the last round has found, confirmed or not.
     private Set<HostFact.Unfit> seen = Set.of();
+
     /// The defects that the last two rounds have both found.
     private List<HostFact.Unfit> defects = List.of();
 

@@ -48,10 +48,13 @@ public final class StrayFinder {
     }
 
     private final NodeName host;
+
     /// Since when each VM has been suspect.
     private Map<String, Instant> firstSeen = Map.of();
+
     /// The domains of the previous scan.
     private Set<String> formerDomains = Set.of();
+
     private Map<String, HostFact.Running> reports = Map.of();
 
     public StrayFinder(NodeName host) {

@@ -24,9 +24,11 @@ final class ClusterChanges {
 
     private final NewOperationFinder operations = new NewOperationFinder();
     private final FalseAlarmFinder alarms = new FalseAlarmFinder();
+
     /// Follows the migrations, to know what each end holds: the resource, a leftover, or an incomplete copy. It also
     /// derives an arrival from probes, if no `migrate_from` has recorded one.
     private final MigrationEnds ends = new MigrationEnds();
+
     private final MembershipChanges membership = new MembershipChanges(ends);
     private final FailedCheckTracker checks;
     private Element last;

@@ -31,6 +31,7 @@ final class DowntimeTracker {
 
     /// The downtimes that have not ended, by resource.
     private final Map<String, Downtime> open = new LinkedHashMap<>();
+
     private final List<Downtime> ended = new ArrayList<>();
 
     /// The resources for which a start has begun since they were last seen running.
@@ -102,10 +103,12 @@ final class DowntimeTracker {
             // A start's result may be lost with a controller. A resource that is found without any
             // start was not down: it was a false alarm, or a lost host is back.
             boolean wasDown = startsTried.remove(resource);
-            openDowntime.filter(it -> wasDown || it.cause() == Cause.STOPPED)
+            openDowntime
+                    .filter(it -> wasDown || it.cause() == Cause.STOPPED)
                     .ifPresent(it -> ended.add(it.endedBy(operation)));
         }
-        return openDowntime.filter(_ -> operation.is(Task.START))
+        return openDowntime
+                .filter(_ -> operation.is(Task.START))
                 .map(it ->
                         new Down(
                                 it.from(),

@@ -47,8 +47,10 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
 
     private final DowntimeTracker downtimes = new DowntimeTracker();
     private final PastDrainTracker drains = new PastDrainTracker();
+
     /// How long Corosync takes to give up a silent host, as the latest CIB with that value says.
     private Duration lossDelay = Duration.ZERO;
+
     private @Nullable ClusterChanges changes;
     private @Nullable JournalEntry last;
 

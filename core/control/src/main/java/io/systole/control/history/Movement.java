@@ -31,7 +31,15 @@ public record Movement(
             Optional<NodeName> to,
             Instant began,
             Result result) {
-        this(resource, manner, from, to, began, result, /* down= */ Optional.empty(), /* isAfterLoss= */ false);
+        this(
+                resource,
+                manner,
+                from,
+                to,
+                began,
+                result,
+                /* down= */ Optional.empty(),
+                /* isAfterLoss= */ false);
     }
 
     public enum Manner {
@@ -87,7 +95,8 @@ public record Movement(
                         ? Optional.of(Duration.between(since, began).plus(took))
                         : Optional.empty();
         if (downtime.lostHost().isEmpty())
-            return new Movement(resource, manner, from, to, began, result, time, /* isAfterLoss= */ false);
+            return new Movement(
+                    resource, manner, from, to, began, result, time, /* isAfterLoss= */ false);
         return new Movement(
                 resource,
                 Manner.RESTARTED,

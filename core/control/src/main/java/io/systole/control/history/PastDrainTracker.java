@@ -36,13 +36,28 @@ final class PastDrainTracker {
             PastDrain drain = open.get(host);
             if (Drain.isOn(document, host)) {
                 if (drain == null)
-                    drain = new PastDrain(host, at, /* emptied= */ Optional.empty(), /* until= */ Optional.empty());
+                    drain =
+                            new PastDrain(
+                                    host,
+                                    at,
+                                    /* emptied= */ Optional.empty(),
+                                    /* until= */ Optional.empty());
                 if (drain.emptied().isEmpty() && isEmptied(document, host))
-                    drain = new PastDrain(host, drain.from(), Optional.of(at), /* until= */ Optional.empty());
+                    drain =
+                            new PastDrain(
+                                    host,
+                                    drain.from(),
+                                    Optional.of(at),
+                                    /* until= */ Optional.empty());
                 // After a restart of its controller, the host's resources are found one by one,
                 // so the host may only have seemed empty.
                 if (drain.emptied().isPresent() && !ActiveOnHost.on(document, host).isEmpty())
-                    drain = new PastDrain(host, drain.from(), /* emptied= */ Optional.empty(), /* until= */ Optional.empty());
+                    drain =
+                            new PastDrain(
+                                    host,
+                                    drain.from(),
+                                    /* emptied= */ Optional.empty(),
+                                    /* until= */ Optional.empty());
                 open.put(host, drain);
             } else if (drain != null) {
                 ended.add(new PastDrain(host, drain.from(), drain.emptied(), Optional.of(at)));

@@ -84,7 +84,10 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
                 if (host == null || !hosts.containsKey(host)) continue;
                 if (report.host().equals(host))
                     vms.put(it.resource(), new Vm(it.resource(), host, it.demand(), it.minutes()));
-                else vms.putIfAbsent(it.resource(), new Vm(it.resource(), host, it.demand(), /* minutes= */ 0));
+                else
+                    vms.putIfAbsent(
+                            it.resource(),
+                            new Vm(it.resource(), host, it.demand(), /* minutes= */ 0));
             }
         vms.values()
                 .forEach(vm -> hosts.computeIfPresent(vm.host(), (_, it) -> it.plus(vm.demand())));
@@ -167,7 +170,9 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
             Vm vm = move.vm();
             changed.computeIfPresent(vm.host(), (_, it) -> it.minus(vm.demand()));
             changed.computeIfPresent(move.target(), (_, it) -> it.plus(vm.demand()));
-            all.set(all.indexOf(vm), new Vm(vm.resource(), move.target(), vm.demand(), /* minutes= */ 0));
+            all.set(
+                    all.indexOf(vm),
+                    new Vm(vm.resource(), move.target(), vm.demand(), /* minutes= */ 0));
         }
         return new ClusterLoad(changed, all);
     }

@@ -63,8 +63,10 @@ public final class LoadMeter {
 
     private final NodeName host;
     private final Map<String, Tracked> vms = new TreeMap<>();
+
     /// The mean of what the host uses besides the VMs.
     private Mean other = Mean.NONE;
+
     private Optional<Sample> previous = Optional.empty();
 
     public LoadMeter(NodeName host) {
@@ -122,7 +124,9 @@ public final class LoadMeter {
                                 /* memory= */ 0,
                                 Optional.of(now),
                                 now))
-                .orElse(new Tracked(Mean.NONE, /* memory= */ 0, /* arrived= */ Optional.empty(), now));
+                .orElse(
+                        new Tracked(
+                                Mean.NONE, /* memory= */ 0, /* arrived= */ Optional.empty(), now));
     }
 
     /// Builds the report. Each VM has the minutes since it arrived by a migration, or `NEVER_MOVED`.

@@ -41,6 +41,7 @@ final class OutgoingMigration {
 
     /// Tracks the urgent work that has to wait, because the controller plans nothing while this migration runs.
     private final BlockedWork blocked;
+
     private final Hypervisor.Guest guest;
     private final ConvergenceController convergence;
     private final Hypervisor hypervisor;

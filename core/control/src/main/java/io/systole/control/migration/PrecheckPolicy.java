@@ -142,7 +142,12 @@ public final class PrecheckPolicy {
                     instanceof
                     PrecheckResult.Unchecked(var vm, var reason, var target, var detail)) {
                 var check =
-                        new MissedPrecheck(reason, Optional.of(host), /* resources= */ List.of(), target, detail);
+                        new MissedPrecheck(
+                                reason,
+                                Optional.of(host),
+                                /* resources= */ List.of(),
+                                target,
+                                detail);
                 List<String> alike = vms.computeIfAbsent(check, _ -> new ArrayList<>());
                 if (!vm.equals(PrecheckResult.Unchecked.ALL)) alike.add(vm);
             }

@@ -50,7 +50,12 @@ public final class VmFindings {
                                         disk.describe()));
                     for (NodeName host : notes.outdatedHosts())
                         if (CibValues.isOnline(document, host))
-                            found.add(new VmFinding(vm, Optional.of(host), Kind.COPY_OUTDATED, /* subject= */ ""));
+                            found.add(
+                                    new VmFinding(
+                                            vm,
+                                            Optional.of(host),
+                                            Kind.COPY_OUTDATED,
+                                            /* subject= */ ""));
                 });
         found.sort(Comparator.comparing(VmFinding::kind));
         return found.stream().map(it -> advised(cluster, it)).toList();

@@ -49,7 +49,11 @@ public record VmRow(
     }
 
     static VmRow of(PlacedResource resource) {
-        return of(resource, resource.note(), /* lasted= */ Optional.empty(), /* isSuspended= */ false);
+        return of(
+                resource,
+                resource.note(),
+                /* lasted= */ Optional.empty(),
+                /* isSuspended= */ false);
     }
 
     /// Returns the row of a VM. If the summary above the table already has the VM's note, the row only refers to it.

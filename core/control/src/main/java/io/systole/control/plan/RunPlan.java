@@ -49,7 +49,8 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
             if (!turns.isEmpty())
                 state = afterTurn(turns.getLast().refill(), turns.getLast().host());
             ChangePlan drain =
-                    ChangePlan.of(state, Request.drain(host), /* reason= */ Optional.empty(), isForced);
+                    ChangePlan.of(
+                            state, Request.drain(host), /* reason= */ Optional.empty(), isForced);
             turns.add(new Turn(host, drain, refill(state.with(drain.changed()), host)));
         }
         return new RunPlan(List.copyOf(turns), isForced);
@@ -72,7 +73,8 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
     /// Plans the undrain of a host, from the state in which its drain is complete.
     private static ChangePlan refill(Snapshot draining, NodeName host) {
         return ChangePlan.of(
-                draining.afterRunningWork().atRest(), new UndrainHosts(List.of(host), /* isAlone= */ false));
+                draining.afterRunningWork().atRest(),
+                new UndrainHosts(List.of(host), /* isAlone= */ false));
     }
 
     /// Returns the simulated state after a host's turn: its resources are back, and the rules that moved them are removed.
@@ -157,7 +159,8 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
             PlanReport refill =
                     PlanReport.of(
                             turn.refill().before(),
-                            WhatIf.of(new UndrainHosts(List.of(turn.host()), /* isAlone= */ false)));
+                            WhatIf.of(
+                                    new UndrainHosts(List.of(turn.host()), /* isAlone= */ false)));
             takes += refill.takes();
             if (!turn.refill().outages().isEmpty()) parts.add(refill);
         }

@@ -35,7 +35,9 @@ public record Votes(
     /// Returns a configuration with one vote for each host, and `two_node` for two hosts.
     public static Votes oneEach(List<NodeName> members, int configured) {
         return new Votes(
-                members.stream().map(host -> new Voter(host, /* votes= */ 1, /* hasDevice= */ false)).toList(),
+                members.stream()
+                        .map(host -> new Voter(host, /* votes= */ 1, /* hasDevice= */ false))
+                        .toList(),
                 /* device= */ 0,
                 /* expected= */ configured,
                 /* needed= */ configured <= 2 ? 1 : configured / 2 + 1,

@@ -69,8 +69,10 @@ public final class CopyRepairer {
     /// By VM, what the CIB records about its definition: the current version, the hosts that lack it, and the outdated
     /// disks.
     private Map<String, DefinitionNotes> notes = Map.of();
+
     /// The section from which `notes` was read. It is compared by identity, to save reading the notes each second.
     private @Nullable Element configuration;
+
     private Instant scannedAt = Instant.EPOCH;
     private List<CopyReport> lastReports = List.of();
 

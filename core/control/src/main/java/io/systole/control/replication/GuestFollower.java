@@ -61,12 +61,16 @@ public final class GuestFollower {
 
     /// The VMs whose guests may run on this host.
     private List<String> running = List.of();
+
     private Inspection lastAnswer = Inspection.NONE;
     private Optional<Instant> failingSince = Optional.empty();
+
     /// After a reported failure, no files are written before this time.
     private Instant nextAttempt = Instant.EPOCH;
+
     /// Whether the root helper has answered in the last poll.
     private boolean hasAnswered;
+
     private volatile List<PrecheckResult> findings = List.of();
     private volatile Instant inspectedAt = Instant.EPOCH;
 

@@ -51,7 +51,12 @@ public record MissedPrecheck(
     public record Warning(Reason reason, String sentence, String advice) {}
 
     public static MissedPrecheck of(Reason reason, NodeName host, String detail) {
-        return new MissedPrecheck(reason, Optional.of(host), /* resources= */ List.of(), /* target= */ Optional.empty(), detail);
+        return new MissedPrecheck(
+                reason,
+                Optional.of(host),
+                /* resources= */ List.of(),
+                /* target= */ Optional.empty(),
+                detail);
     }
 
     /// Returns whether this missed precheck affects a migration. A precheck missed on the source counts, too, because the

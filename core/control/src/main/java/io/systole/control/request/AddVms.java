@@ -58,7 +58,9 @@ public record AddVms(
     /// Adds a history in which a probe has found the VM running on its host. The digest matches the parameters, so that the
     /// scheduler sees no change that would need a restart.
     private static Element withProbe(Element document, NewVm vm, Map<String, String> parameters) {
-        String digest = ParameterDigest.of(ParameterDigest.parametersAmong(parameters, /* recurring= */ false));
+        String digest =
+                ParameterDigest.of(
+                        ParameterDigest.parametersAmong(parameters, /* recurring= */ false));
         // The transition key is a dummy, except for its third field: the expected exit code, 0.
         Element probe =
                 Element.of(

@@ -137,7 +137,8 @@ public final class DrainForecast {
         if (isUnderWay) return new Progress.UnderWay("");
         if (!waiting.isEmpty()) return new Progress.UnderWay(String.join("\n", waiting));
         if (!blocked.isEmpty()) return new Progress.Blocked(String.join("\n", blocked));
-        ready.add("Next, after the work: " + new UndrainHosts(hosts, /* isAlone= */ false).command());
+        ready.add(
+                "Next, after the work: " + new UndrainHosts(hosts, /* isAlone= */ false).command());
         return hosts.stream().allMatch(host -> view.shutdown(host).isHarmless())
                 ? new Progress.Done(String.join("\n", ready))
                 : new Progress.MustStayOn(String.join("\n", ready));

@@ -63,7 +63,8 @@ public record MigrateResource(String resource, NodeName target) implements Resou
                         .orElse("%s can't migrate live: %s".formatted(resource, outage.because()));
         var relocation = new RelocateResource(resource, target);
         ChangePlan relocationPlan = ChangePlan.of(plan.before(), relocation);
-        if (relocationPlan.refusal(relocation, /* isForced= */ false).isPresent()) return cause + ".";
+        if (relocationPlan.refusal(relocation, /* isForced= */ false).isPresent())
+            return cause + ".";
         return "%s.\nTo move it with an outage of %s: %s"
                 .formatted(
                         cause,

@@ -126,7 +126,9 @@ public record Separate(List<String> resources, Variant variant) implements Depen
     /// is never replaced by a separation by host.
     private List<Colocation> existingSeparations(DependencyGraph graph) {
         return graph.dependencies().separations().stream()
-                .filter(it -> isBetweenOwnResources(it) && (variant == Variant.NONE || graph.isOfHosts(it)))
+                .filter(it ->
+                        isBetweenOwnResources(it)
+                                && (variant == Variant.NONE || graph.isOfHosts(it)))
                 .toList();
     }
 

@@ -57,8 +57,12 @@ record OriginSearch(
         var failure = failure(reasons, name, cause);
         if (failure.isPresent())
             return new InterruptionOrigin(
-                    triggerOfFailure(failure.get()), failure.get().resource(), failure.get().node(), rules);
-        return new InterruptionOrigin(triggerOfCause(cause, reasons, name, host), name, host, rules);
+                    triggerOfFailure(failure.get()),
+                    failure.get().resource(),
+                    failure.get().node(),
+                    rules);
+        return new InterruptionOrigin(
+                triggerOfCause(cause, reasons, name, host), name, host, rules);
     }
 
     /// Returns the resource's latest failure. If the cause lies elsewhere, returns the failure of a resource that it needs.
@@ -107,8 +111,10 @@ record OriginSearch(
             case DEFINITION_CHANGED -> InterruptionTrigger.DEFINITION_CHANGED;
             case NO_PLACE ->
                     reasonToLeave(reasons, resource, host).orElse(InterruptionTrigger.NO_PLACE);
-            case RELOCATED -> reasonToLeave(reasons, resource, host).orElse(InterruptionTrigger.MOVED);
-            default -> reasonToLeave(reasons, resource, host).orElse(InterruptionTrigger.REARRANGED);
+            case RELOCATED ->
+                    reasonToLeave(reasons, resource, host).orElse(InterruptionTrigger.MOVED);
+            default ->
+                    reasonToLeave(reasons, resource, host).orElse(InterruptionTrigger.REARRANGED);
         };
     }
 

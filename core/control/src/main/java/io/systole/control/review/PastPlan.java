@@ -43,7 +43,11 @@ final class PastPlan {
     private @Nullable Decision underContinuity;
 
     PastPlan(SavedInput first) {
-        this(first, new Histories(first.document()), /* down= */ Map.of(), /* unfinished= */ Map.of());
+        this(
+                first,
+                new Histories(first.document()),
+                /* down= */ Map.of(),
+                /* unfinished= */ Map.of());
     }
 
     /// @param down       the resources that are interrupted already
@@ -75,7 +79,8 @@ final class PastPlan {
                     stillToCome.put(outage.resource(), assessment(pacemakerDecision, outage));
         // Forget the outages that have begun by now, and those of plans whose interruptions are
         // over.
-        stillToCome.entrySet()
+        stillToCome
+                .entrySet()
                 .removeIf(it ->
                         downThen.containsKey(it.getKey())
                                 || !openInputs.contains(it.getValue().input()));

@@ -130,7 +130,8 @@ final class ResourceTracker {
         var planned = planned(step.plan(), host).filter(_ -> here == Presence.UNKNOWN);
         if (planned.isPresent()) {
             boolean isCertain = !histories.isMember(host) || isProvenByDependant(step);
-            return new Down(isCertain ? planned.get().confirmed() : planned.get(), /* isPresumed= */ false);
+            return new Down(
+                    isCertain ? planned.get().confirmed() : planned.get(), /* isPresumed= */ false);
         }
         if (histories.isMember(host)) return new Up(host);
         return new Down(
@@ -194,14 +195,17 @@ final class ResourceTracker {
                         .filter(_ ->
                                 !isOnlyProbed(step, host)
                                         || !step.plan().sparesUnderOwnPolicy(resource));
-        if (planned.isEmpty()) return new Down(withoutPlan(step, host, stop), /* isPresumed= */ false);
+        if (planned.isEmpty())
+            return new Down(withoutPlan(step, host, stop), /* isPresumed= */ false);
 
         // A real probe has found the resource stopped. That overrides the replay under continuity,
         // which only assumes that the resource survived.
         InterruptionAssessment assessment =
                 isOnlyProbed(step, host) ? planned.get().unavoidable() : planned.get();
         if (stop.isEmpty() || step.isAfterGap() || wasDownBefore(assessment))
-            return new Down(plannedInterruption(step.plan(), host, assessment).confirmed(), /* isPresumed= */ false);
+            return new Down(
+                    plannedInterruption(step.plan(), host, assessment).confirmed(),
+                    /* isPresumed= */ false);
         return new Down(
                 new PastInterruption(
                         resource,

@@ -66,7 +66,8 @@ public record HostFencing(
             List<String> unconfirmed =
                     devices.stream()
                             .filter(it ->
-                                    queried.contains(it) && deviceFailure(snapshot, it, states).isEmpty())
+                                    queried.contains(it)
+                                            && deviceFailure(snapshot, it, states).isEmpty())
                             .toList();
             Optional<String> unknown = Optional.empty();
             if (!unconfirmed.isEmpty())
@@ -154,7 +155,9 @@ public record HostFencing(
                             .flatMap(device ->
                                     devices.contains(device)
                                             ? deviceFailure(snapshot, device, states)
-                                                    .or(() -> banProblem(snapshot, host, device, bans))
+                                                    .or(() ->
+                                                            banProblem(
+                                                                    snapshot, host, device, bans))
                                                     .stream()
                                             : Stream.of(
                                                     new FencingTrouble(

@@ -14,7 +14,9 @@ public final class HostsAtRisk {
     /// @param view of a cluster at rest
     public static List<NodeName> of(ClusterView view) {
         Observation observed = view.snapshot().observe();
-        var resources = new PlacedResources(view, observed, /* lost= */ Set.of(), /* progress= */ Map.of()).all();
+        var resources =
+                new PlacedResources(view, observed, /* lost= */ Set.of(), /* progress= */ Map.of())
+                        .all();
         return AssessedCluster.of(view, observed, HostStatus.of(view), resources)
                 .losses()
                 .all()

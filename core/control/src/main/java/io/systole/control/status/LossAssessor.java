@@ -70,7 +70,9 @@ final class LossAssessor {
         Optional<Protection> mixed = MixedSchedulers.of(snapshot);
         if (mixed.isPresent() && !isOnlyDrained) return mixed.get().withMayLose(mayLose);
         if (isOnlyDrained)
-            return inMaintenance(drained, /* canLoseNoOther= */ mayLose.isEmpty() && drained.containsAll(untried))
+            return inMaintenance(
+                            drained,
+                            /* canLoseNoOther= */ mayLose.isEmpty() && drained.containsAll(untried))
                     .withMayLose(mayLose);
         var unknown = new ArrayList<>(hostLosses.unknown());
         if (snapshot.reports().fenceHistory().whyUnknown().isPresent())

@@ -54,9 +54,11 @@ final class PlacedResources {
     private final Map<String, List<PrimitiveState>> observed = new HashMap<>();
     private final Map<String, UnconfirmedFailureState.Open> unconfirmedFailures = new HashMap<>();
     private final Map<String, FailedCheck> failedChecks = new HashMap<>();
+
     /// By resource, the booting VM whose service it waits for. This needs a run of the scheduler, so it is computed only
     /// while some VM boots.
     private final Map<String, ServiceWait> serviceWaits;
+
     private final ClusterView view;
 
     /// The host that each resource has left for a drain.

@@ -33,7 +33,12 @@ public record Answers(
     }
 
     public static Answers whyNot(Optional<AdvisedAnswer<WhyNot>> answer, OperatorReasonText words) {
-        return new Answers(/* whys= */ List.of(), answer.stream().toList(), /* choices= */ List.of(), /* impact= */ Optional.empty(), words);
+        return new Answers(
+                /* whys= */ List.of(),
+                answer.stream().toList(),
+                /* choices= */ List.of(),
+                /* impact= */ Optional.empty(),
+                words);
     }
 
     public boolean isEmpty() {

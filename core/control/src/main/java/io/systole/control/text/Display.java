@@ -25,7 +25,12 @@ public record Display(
 
     /// The settings for an unknown reader, which suggest commands that work on every cluster.
     public static final Display PORTABLE =
-            new Display(DEFAULT_WIDTH, Tool.PACEMAKER, /* prefersSystole= */ true, /* verbose= */ false, /* zone= */ Optional.empty());
+            new Display(
+                    DEFAULT_WIDTH,
+                    Tool.PACEMAKER,
+                    /* prefersSystole= */ true,
+                    /* verbose= */ false,
+                    /* zone= */ Optional.empty());
 
     private static final Pattern TIME =
             Pattern.compile("(?<=\\b(?:at|until|from|since) )\\d{4}-\\d\\d-\\d\\dT[\\d:.]{8,}Z");

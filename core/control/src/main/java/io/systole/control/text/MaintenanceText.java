@@ -97,7 +97,10 @@ public final class MaintenanceText {
                                 .anyMatch(it -> it != Remark.ABORTED || !options.hasCommand());
         // The suggested command has at least one of --reboot and --work.
         var resumed =
-                new RunOptions(options.reboots(), /* hasWork= */ options.hasWork() || !options.reboots(), /* hasCommand= */ false);
+                new RunOptions(
+                        options.reboots(),
+                        /* hasWork= */ options.hasWork() || !options.reboots(),
+                        /* hasCommand= */ false);
         return current.filter(_ -> needsOperator)
                 .map(host ->
                         "To do the work on %s: %s%s"

@@ -101,7 +101,8 @@ public final class WhyText {
         text.paragraph("  ", "How the nodes compare:");
         for (NodeRating rating : choice.standings())
             text.labelled(
-                    ("    %-" + width + "s  ").formatted(rating.node()), render(rating, reasonText));
+                    ("    %-" + width + "s  ").formatted(rating.node()),
+                    render(rating, reasonText));
     }
 
     private static String render(NodeRating rating, OperatorReasonText reasonText) {
@@ -125,7 +126,10 @@ public final class WhyText {
         if (obstacles.isEmpty()) return text.toString();
         return text
                 + ": "
-                + obstacles.stream().map(it -> brief(it, reasonText)).distinct().collect(joining("; "));
+                + obstacles.stream()
+                        .map(it -> brief(it, reasonText))
+                        .distinct()
+                        .collect(joining("; "));
     }
 
     /// Describes an obstacle for the comparison of nodes. It does not repeat the scores, which that table shows anyway.

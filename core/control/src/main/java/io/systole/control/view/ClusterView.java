@@ -81,7 +81,11 @@ public record ClusterView(
         if (snapshot.active().isAnyOperationPending()) return unsettled(snapshot, outlook);
         var decision =
                 LiveScheduler.decide(
-                        snapshot.cib(), snapshot.now(), snapshot.policy(), /* transition= */ 1, FEATURE_SET);
+                        snapshot.cib(),
+                        snapshot.now(),
+                        snapshot.policy(),
+                        /* transition= */ 1,
+                        FEATURE_SET);
         Optional<Instant> recheck =
                 decision.graph()
                         .header("recheck-by")
@@ -104,7 +108,13 @@ public record ClusterView(
 
     private static ClusterView unsettled(Snapshot snapshot, ClusterForecast outlook) {
         return new ClusterView(
-                snapshot, /* isSettled= */ false, /* nextTry= */ Optional.empty(), /* outdated= */ Optional.empty(), /* stays= */ List.of(), /* skippedMoves= */ List.of(), outlook);
+                snapshot,
+                /* isSettled= */ false,
+                /* nextTry= */ Optional.empty(),
+                /* outdated= */ Optional.empty(),
+                /* stays= */ List.of(),
+                /* skippedMoves= */ List.of(),
+                outlook);
     }
 
     /// Returns the view of a simulated state. Unlike [#of(Snapshot)], it does not wait for migration histories to be deleted,
@@ -284,7 +294,11 @@ public record ClusterView(
     private HostState.Remaining unrecovered(String resource) {
         String because = "it has failed there, and the cluster may not recover it";
         return new HostState.Remaining(
-                resource, because, /* remedy= */ cleanUpAdvice(/* lead= */ "", resource), /* failures= */ List.of(), /* kind= */ because);
+                resource,
+                because,
+                /* remedy= */ cleanUpAdvice(/* lead= */ "", resource),
+                /* failures= */ List.of(),
+                /* kind= */ because);
     }
 
     /// Returns the advice to clean up the resource, or an empty string if that would do harm.
@@ -309,14 +323,19 @@ public record ClusterView(
         if (Drain.cancelled(document(), host).contains(id)) {
             String cancelled = "its migration was cancelled";
             return new HostState.Remaining(
-                    resource, cancelled, /* remedy= */ "systole drain " + host, /* failures= */ List.of(), /* kind= */ cancelled);
+                    resource,
+                    cancelled,
+                    /* remedy= */ "systole drain " + host,
+                    /* failures= */ List.of(),
+                    /* kind= */ cancelled);
         }
         var blocked = state.flatMap(PrimitiveState::blockedMigration);
         if (blocked.isPresent())
             return new HostState.Remaining(
                     resource,
                     blocked.get().because(),
-                    /* remedy= */ cleanUpAdvice("check on both hosts where it runs and repair the cause, then ", id),
+                    /* remedy= */ cleanUpAdvice(
+                            "check on both hosts where it runs and repair the cause, then ", id),
                     /* failures= */ List.of(),
                     /* kind= */ "blocked");
         var failures = state.map(PrimitiveState::failedMigrations).orElse(List.of());
@@ -343,7 +362,8 @@ public record ClusterView(
                                 new HostState.Remaining(
                                         resource,
                                         because,
-                                        /* remedy= */ "`systole why %s` shows the details".formatted(id),
+                                        /* remedy= */ "`systole why %s` shows the details"
+                                                .formatted(id),
                                         failures,
                                         /* kind= */ because));
     }

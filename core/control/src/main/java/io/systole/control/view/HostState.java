@@ -94,7 +94,14 @@ public sealed interface HostState {
                 String remedy,
                 List<PrimitiveState.FailedMigration> failures,
                 String kind) {
-            this(resource, because, remedy, failures, kind, /* doubt= */ Optional.empty(), /* awaitsJob= */ false);
+            this(
+                    resource,
+                    because,
+                    remedy,
+                    failures,
+                    kind,
+                    /* doubt= */ Optional.empty(),
+                    /* awaitsJob= */ false);
         }
     }
 

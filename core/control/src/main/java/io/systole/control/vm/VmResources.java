@@ -173,7 +173,9 @@ public final class VmResources {
                         .adding(operation(id, "stop", /* interval= */ 0, /* timeout= */ 180))
                         .adding(operation(id, "monitor", /* interval= */ 30, /* timeout= */ 60))
                         .adding(operation(id, "migrate_to", /* interval= */ 0, migrationTimeout))
-                        .adding(operation(id, "migrate_from", /* interval= */ 0, /* timeout= */ 120));
+                        .adding(
+                                operation(
+                                        id, "migrate_from", /* interval= */ 0, /* timeout= */ 120));
         Element primitive =
                 Element.of(
                                 "primitive",

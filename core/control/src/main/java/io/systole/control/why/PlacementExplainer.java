@@ -26,7 +26,11 @@ public final class PlacementExplainer {
                         .map(it -> withFittingFix(it, advisor, words))
                         .toList();
         return new Answers(
-                whys, /* whyNots= */ List.of(), plan.explanation().choices(resource), /* impact= */ Optional.empty(), words);
+                whys,
+                /* whyNots= */ List.of(),
+                plan.explanation().choices(resource),
+                /* impact= */ Optional.empty(),
+                words);
     }
 
     public static Answers whyNot(Snapshot cluster, String resource, NodeName host) {

@@ -41,7 +41,11 @@ public record WhyReport(
 
     public static WhyReport of(ClusterView view, NodeName host) {
         return new WhyReport(
-                host.value(), HostStateText.why(view, host), /* because= */ List.of(), /* advice= */ List.of(), /* hosts= */ List.of());
+                host.value(),
+                HostStateText.why(view, host),
+                /* because= */ List.of(),
+                /* advice= */ List.of(),
+                /* hosts= */ List.of());
     }
 
     /// Returns the report with advice on the leftover domains that concern its subject.

@@ -215,7 +215,9 @@ public final class MaintenanceRun {
             int position = hosts.indexOf(host) + 1;
             State state = position > 0 ? State.WAITING : State.SKIPPED;
             List<String> there = Drain.movableOn(document, host);
-            changed = new RunHostState(position, state, /* words= */ List.of(), /* ran= */ there).in(changed, host);
+            changed =
+                    new RunHostState(position, state, /* words= */ List.of(), /* ran= */ there)
+                            .in(changed, host);
         }
         return changed;
     }

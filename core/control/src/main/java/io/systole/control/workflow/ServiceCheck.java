@@ -124,7 +124,8 @@ public record ServiceCheck(String spec, Duration timeout) {
 
     private static String digest(Snapshot cluster, String vm, NodeName host) {
         return ParameterDigest.of(
-                ParameterDigest.parametersAmong(cluster.observe().parameters(vm, host), /* recurring= */ false));
+                ParameterDigest.parametersAmong(
+                        cluster.observe().parameters(vm, host), /* recurring= */ false));
     }
 
     /// Whether the VM's parameters have changed only by the script, which needs no restart.

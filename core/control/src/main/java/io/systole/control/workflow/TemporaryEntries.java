@@ -27,7 +27,9 @@ public final class TemporaryEntries {
                         .map(Element::id)
                         .collect(Collectors.toSet());
         return ConfigurationDifference.between(
-                withoutTemporaryEntries(before, reasonIds), withoutTemporaryEntries(after, reasonIds), disclosure);
+                withoutTemporaryEntries(before, reasonIds),
+                withoutTemporaryEntries(after, reasonIds),
+                disclosure);
     }
 
     private static Element withoutTemporaryEntries(Element document, Set<String> keptIds) {

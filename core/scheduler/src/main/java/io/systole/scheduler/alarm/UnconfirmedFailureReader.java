@@ -178,20 +178,24 @@ public final class UnconfirmedFailureReader {
         // Without a note the monitors have recovered before they could be repeated.
         if (notes.isEmpty())
             return history.lastFailure()
-                    .flatMap(_ -> unconfirmedFailure(Stage.REFUTED, last, /* alarms= */ 1, /* retry= */ 0));
+                    .flatMap(_ ->
+                            unconfirmedFailure(
+                                    Stage.REFUTED, last, /* alarms= */ 1, /* retry= */ 0));
         int alarms = notes.stream().mapToInt(MonitorRetry::alarms).max().orElseThrow();
         // A retry has succeeded. After the clearing, the monitors run with a note that has only the
         // count of alarms, until the quiet time ends.
         if (notes.stream().anyMatch(it -> it.question() > 0))
             return unconfirmedFailure(Stage.REFUTED, last, alarms, /* retry= */ 0);
-        if (alarms == 0) return unconfirmedFailure(Stage.PAST, last, /* alarms= */ 0, /* retry= */ 0);
+        if (alarms == 0)
+            return unconfirmedFailure(Stage.PAST, last, /* alarms= */ 0, /* retry= */ 0);
         // The quiet time lasts for at least three runs of the slowest monitor.
         long slowest = monitors.stream().mapToLong(Interval::roundedSeconds).max().orElseThrow();
         Instant end =
                 timeOf(last)
                         .plusSeconds(
                                 Math.max(UnconfirmedFailure.QUIET_TIME.toSeconds(), 3 * slowest));
-        if (!inventory.now().isBefore(end)) return unconfirmedFailure(Stage.EXPIRED, last, /* alarms= */ 0, /* retry= */ 0);
+        if (!inventory.now().isBefore(end))
+            return unconfirmedFailure(Stage.EXPIRED, last, /* alarms= */ 0, /* retry= */ 0);
         // Asks for another decision when the quiet time ends.
         inventory.ruleChanges().at(end);
         return unconfirmedFailure(Stage.RECENT, last, alarms, /* retry= */ 0);

@@ -41,6 +41,7 @@ final class AssignmentContext {
 
     /// The indexes of the clones for which [#beginRoleChoice] was called.
     private final BitSet choosingRoles = new BitSet();
+
     final Rebalancing rebalancing;
     final PreferenceOnlyMoves preferenceOnlyMoves;
     private final PrimitiveAssigner primitives;

@@ -117,7 +117,8 @@ final class BundleAssigner {
             boolean own =
                     bundle.replicas().stream()
                             .anyMatch(replica -> replica.node().filter(node::equals).isPresent());
-            scores.set(node, own ? Score.ZERO : Score.MINUS_INFINITY, Cause.BUNDLE, /* detail= */ "");
+            scores.set(
+                    node, own ? Score.ZERO : Score.MINUS_INFINITY, Cause.BUNDLE, /* detail= */ "");
         }
         context.assign(inner, wanted, mode);
     }

@@ -37,7 +37,9 @@ final class InstanceAssigner {
                 // The condition skips an instance that is being placed further up the call stack,
                 // which happens in a loop of colocations.
                 banFromUnavailableNodes(instance, parent, limits);
-                var node = context.assign(instance, /* wanted= */ Optional.empty(), AssignmentMode.FINAL);
+                var node =
+                        context.assign(
+                                instance, /* wanted= */ Optional.empty(), AssignmentMode.FINAL);
                 if (node.isPresent()) {
                     builder.scores(parent).incrementCounter(node.get());
                     placed++;
@@ -117,7 +119,9 @@ final class InstanceAssigner {
         for (int reserved = 0; reserved < budget; reserved++) {
             if (builder.isInAssignment(instance)) break;
             banFromUnavailableNodes(instance, parent, limits);
-            var node = context.assign(instance, /* wanted= */ Optional.of(current), AssignmentMode.TENTATIVE);
+            var node =
+                    context.assign(
+                            instance, /* wanted= */ Optional.of(current), AssignmentMode.TENTATIVE);
             node.ifPresent(builder.scores(parent)::incrementCounter);
             if (node.isPresent() && node.get() == current) {
                 kept = true;

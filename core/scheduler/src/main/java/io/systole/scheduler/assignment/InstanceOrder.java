@@ -104,7 +104,11 @@ final class InstanceOrder implements Comparator<Resource> {
     /// Starts from the node's own score, and adds the preferences of the instance's primaries, then of its dependents.
     private Score calculateColocationScore(ActiveInstance active) {
         var scores = new NodeScores(context.inventory.nodes());
-        scores.set(active.node(), context.builder.of(active.node()).recordScore(), Cause.NODE, /* detail= */ "");
+        scores.set(
+                active.node(),
+                context.builder.of(active.node()).recordScore(),
+                Cause.NODE,
+                /* detail= */ "");
         for (Colocation colocation : context.partners.thisWith(active.instance()))
             scores = context.preferences.addPrimary(colocation, active.instance(), scores);
         for (Colocation colocation : context.partners.withThis(active.instance())) {

@@ -23,6 +23,7 @@ final class NodeLoads implements NodeOrder.Load {
 
     /// The number of resources placed on each node. Like the two lists above, it is indexed by node.
     private final int[] resources;
+
     private @Nullable List<Node> unusable;
 
     NodeLoads(Inventory inventory, Situation situation, Constraints constraints) {

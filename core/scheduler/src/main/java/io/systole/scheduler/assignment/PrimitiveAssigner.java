@@ -91,7 +91,8 @@ final class PrimitiveAssigner {
                         || (colocation.score().isNegative() && !colocation.score().isMandatory());
         NodeScores before = builder.scores(primitive);
         if (builder.isUnassigned(colocation.primary()))
-            context.assign(colocation.primary(), /* wanted= */ Optional.empty(), AssignmentMode.FINAL);
+            context.assign(
+                    colocation.primary(), /* wanted= */ Optional.empty(), AssignmentMode.FINAL);
         ColocationScores.Effect effect = context.colocationScores.apply(colocation, primitive);
         builder.changePriority(primitive, effect.priority());
         builder.changeScores(primitive, effect.scores());

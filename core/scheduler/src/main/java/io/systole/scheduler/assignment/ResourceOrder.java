@@ -16,8 +16,10 @@ import java.util.Optional;
 /// capacity first.
 final class ResourceOrder {
     private final AssignmentContext context;
+
     /// All nodes, the best first, by their own score (−INFINITY if a node can't run anything) and their load.
     private final List<Node> bestNodes;
+
     private final Map<Resource, NodeScores> preferences = new HashMap<>();
 
     private ResourceOrder(AssignmentContext context) {

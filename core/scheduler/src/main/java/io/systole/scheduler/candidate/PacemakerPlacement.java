@@ -103,7 +103,8 @@ public final class PacemakerPlacement {
                         && own.isManaged(resource)
                         && activity.requestedRole() != Role.STOPPED
                         && activity.requiredNode().isEmpty();
-        if (isFree && node.stream().allMatch(it -> isAllowed(resource, it))) nodes.put(resource, node);
+        if (isFree && node.stream().allMatch(it -> isAllowed(resource, it)))
+            nodes.put(resource, node);
     }
 
     /// Whether `continuity` allows the node; unlike `pacemaker`, it considers unfit hosts and `on-drain`. For a VM that is down,
@@ -124,7 +125,8 @@ public final class PacemakerPlacement {
     /// The losses of a plan that Pacemaker's placement avoids, the greatest first.
     public List<Primitive> spared(ImpactAnalysis plan, PlanCost cost) {
         return cost.avoidableLosses().stream()
-                .filter(it -> staysDown(it, plan) ? pacemakersNode(it).isPresent() : keepsRunning(it))
+                .filter(it ->
+                        staysDown(it, plan) ? pacemakersNode(it).isPresent() : keepsRunning(it))
                 .toList();
     }
 
@@ -136,7 +138,8 @@ public final class PacemakerPlacement {
     public List<Holds> candidates(ImpactAnalysis best, PlanCost cost) {
         List<Primitive> spared = spared(best, cost);
         if (spared.isEmpty()) return List.of();
-        var purpose = new DirectedMove.Spares(spared.getFirst(), staysDown(spared.getFirst(), best));
+        var purpose =
+                new DirectedMove.Spares(spared.getFirst(), staysDown(spared.getFirst(), best));
         Holds forSpared = withDirectedMoves(own.holds(), withPrimaries(spared).stream(), purpose);
         Holds running =
                 withDirectedMoves(
@@ -149,7 +152,9 @@ public final class PacemakerPlacement {
                 best.assignment().holds().inPlace().stream()
                         .filter(it -> situation.of(it.node()).standby())
                         .toList();
-        return Stream.of(forSpared.with(waiting, /* moreBans= */ List.of()), running, all).distinct().toList();
+        return Stream.of(forSpared.with(waiting, /* moreBans= */ List.of()), running, all)
+                .distinct()
+                .toList();
     }
 
     /// Whether the plan has no node for the resource.
@@ -199,8 +204,10 @@ public final class PacemakerPlacement {
     private Holds withDirectedMoves(
             Holds holds, Stream<Primitive> resources, DirectedMove.Purpose purpose) {
         var moves =
-                resources.flatMap(
-                        it -> pacemakersNode(it).map(node -> new DirectedMove(it, node, purpose)).stream());
+                resources.flatMap(it ->
+                        pacemakersNode(it)
+                                .map(node -> new DirectedMove(it, node, purpose))
+                                .stream());
         return holds.with(moves.toList(), /* moreBans= */ List.of());
     }
 

@@ -31,7 +31,8 @@ public final class RoomCandidates {
     public Holds withRoomForStopped(ImpactAnalysis analysis) {
         var review = planner.review(analysis);
         var nodes = new AvailableNodes(review);
-        return review.holds().with(new RoomByMigration(review, nodes).forStopped(), /* moreBans= */ List.of());
+        return review.holds()
+                .with(new RoomByMigration(review, nodes).forStopped(), /* moreBans= */ List.of());
     }
 
     /// Returns the present holds. If a service would be stopped because other resources take its room, adds fixed placements that

@@ -73,7 +73,9 @@ final class MatchingInstances {
     private List<Node> candidates(Resource dependent) {
         var location = placements.location(dependent);
         if (location.isPresent()) return List.of(location.get());
-        return placements.order().sorted(placements.scores(dependent), /* preferred= */ Optional.empty());
+        return placements
+                .order()
+                .sorted(placements.scores(dependent), /* preferred= */ Optional.empty());
     }
 
     /// Returns the first instance that is not blocked, and whose assigned node `fits`.

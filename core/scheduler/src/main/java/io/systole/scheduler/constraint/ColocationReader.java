@@ -96,10 +96,17 @@ final class ColocationReader {
             if (member.isEmpty()) return;
             if (score.isNegative()) {
                 for (int j = 0; j < i; j++)
-                    pair(definition, set, member, targets.find(members.get(j)), score, /* influential= */ member);
+                    pair(
+                            definition,
+                            set,
+                            member,
+                            targets.find(members.get(j)),
+                            score,
+                            /* influential= */ member);
             } else if (i > 0) {
                 var before = targets.find(members.get(i - 1));
-                if (reversed) pair(definition, set, before, member, score, /* influential= */ member);
+                if (reversed)
+                    pair(definition, set, before, member, score, /* influential= */ member);
                 else pair(definition, set, member, before, score, /* influential= */ member);
             }
         }

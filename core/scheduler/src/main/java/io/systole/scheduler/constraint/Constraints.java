@@ -53,7 +53,8 @@ public final class Constraints {
         this.demands = List.copyOf(tickets.demands);
         this.unpromotable = tickets.unpromotable;
         for (TicketEffect effect : ticketEffects)
-            if (effect instanceof TicketEffect.Freeze(var primitive, _)) frozenByTicket.add(primitive);
+            if (effect instanceof TicketEffect.Freeze(var primitive, _))
+                frozenByTicket.add(primitive);
         this.afterPlacement = new ColocationPartners(colocations, ColocationPartners.Progress.DONE);
     }
 

@@ -41,7 +41,12 @@ final class ImpliedColocations {
         for (Resource member : group.children()) {
             of(member);
             if (before != null && group.isCollocated()) {
-                add("#group-members", member, before, Score.INFINITY, /* influence= */ member.options().critical());
+                add(
+                        "#group-members",
+                        member,
+                        before,
+                        Score.INFINITY,
+                        /* influence= */ member.options().critical());
             }
             before = member;
         }

@@ -57,7 +57,11 @@ final class LocationReader {
         } else {
             targets.find(id)
                     .ifPresent(resource ->
-                            locate(definition, definition.attributes(), resource, /* groups= */ List.of()));
+                            locate(
+                                    definition,
+                                    definition.attributes(),
+                                    resource,
+                                    /* groups= */ List.of()));
         }
     }
 

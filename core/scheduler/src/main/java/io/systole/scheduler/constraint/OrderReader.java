@@ -131,7 +131,8 @@ final class OrderReader {
                             List.of(thenEvent),
                             force));
         } else {
-            found.accept(new Pair(definition.id(), new Event(first.get(), firstTask), thenEvent, force));
+            found.accept(
+                    new Pair(definition.id(), new Event(first.get(), firstTask), thenEvent, force));
         }
         if (!symmetric) return;
         var inverseOfThen = thenTask.inverse();
@@ -269,8 +270,10 @@ final class OrderReader {
                                 force));
                 return true;
             }
-            for (Resource one : ends(first, firsts.get(), /* last= */ direction == Direction.FORWARD))
-                for (Resource other : ends(then, thens.get(), /* last= */ direction == Direction.INVERSE))
+            for (Resource one :
+                    ends(first, firsts.get(), /* last= */ direction == Direction.FORWARD))
+                for (Resource other :
+                        ends(then, thens.get(), /* last= */ direction == Direction.INVERSE))
                     pair(one, firstTask.get(), other, thenTask.get(), force);
             return true;
         }

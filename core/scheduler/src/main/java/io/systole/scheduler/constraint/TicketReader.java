@@ -28,6 +28,7 @@ final class TicketReader {
 
     /// The results: the bans and freezes of resources, and below them the nodes to fence.
     final List<TicketEffect> effects = new ArrayList<>();
+
     final List<RecoveryNeed.FencingWanted> demands = new ArrayList<>();
 
     /// Resources that must not be promoted, as named by the constraints, with the ticket that they lack.
@@ -143,7 +144,9 @@ final class TicketReader {
                 for (Node node : activity.active())
                     demands.add(
                             new RecoveryNeed.FencingWanted(
-                                    node, FencingReason.OfNode.TICKET_LOST, /* considerPriorityDelay= */ false));
+                                    node,
+                                    FencingReason.OfNode.TICKET_LOST,
+                                    /* considerPriorityDelay= */ false));
             }
             case FREEZE -> {
                 if (concerned) effects.add(new TicketEffect.Freeze(primitive, ticket));

@@ -96,7 +96,8 @@ public final class Drift {
         var found = new ArrayList<Difference>();
         switch (deferred) {
             case DeferredComparison.OfOperation(var connection, var node, var entry) ->
-                    comparison.judge(connection, node, entry, /* rescheduled= */ false, address, found);
+                    comparison.judge(
+                            connection, node, entry, /* rescheduled= */ false, address, found);
             case DeferredComparison.OfFailure(var connection, var node, var entry) ->
                     comparison.judgeFailure(connection, node, entry, address, found);
         }

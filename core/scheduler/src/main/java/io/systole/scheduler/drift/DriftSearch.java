@@ -30,8 +30,10 @@ final class DriftSearch {
     private final KeptChanges keptChanges;
     private final List<Difference> differences = new ArrayList<>();
     private final List<DeferredComparison> deferredComparisons = new ArrayList<>();
+
     /// The running resources for which another agent is configured now.
     private final Set<Resource> agentChanged = new HashSet<>();
+
     private final IdentityHashMap<ResourceHistory, OperationHistory> parsedHistories;
 
     DriftSearch(Situation situation, ReloadOrRestart comparison) {
@@ -177,7 +179,8 @@ final class DriftSearch {
                 resource, () -> situation.parameters(resource, Optional.of(node)))) {
             deferredComparisons.add(new DeferredComparison.OfOperation(resource, node, entry));
         } else {
-            comparison.judge(resource, node, entry, rescheduled, /* address= */ Optional.empty(), found);
+            comparison.judge(
+                    resource, node, entry, rescheduled, /* address= */ Optional.empty(), found);
         }
         return found;
     }

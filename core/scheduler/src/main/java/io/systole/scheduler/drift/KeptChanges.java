@@ -61,12 +61,17 @@ public final class KeptChanges {
         if (!found.isEmpty() && found.stream().anyMatch(KeptChanges::isRestart))
             // The other differences are dropped: the recurring monitors keep the old parameters
             // until the result arrives.
-            return mayKeep(resource) ? List.of(monitorOrReplace(resource, node, /* attempt= */ 1)) : found;
+            return mayKeep(resource)
+                    ? List.of(monitorOrReplace(resource, node, /* attempt= */ 1))
+                    : found;
         if (answerIndex < 0) {
             if (hasOnlyFailedConfirmation(resource, history))
                 found.add(
                         new Difference.ClearFailures(
-                                resource, node, "the new guest has started", /* afterFencingOf= */ Optional.empty()));
+                                resource,
+                                node,
+                                "the new guest has started",
+                                /* afterFencingOf= */ Optional.empty()));
             return found;
         }
         HistoryEntry answer = entries.get(answerIndex);
@@ -122,7 +127,10 @@ public final class KeptChanges {
             if (entry.isLastFailure())
                 steps.add(
                         new Difference.ClearFailures(
-                                resource, history.node(), reason, /* afterFencingOf= */ Optional.empty()));
+                                resource,
+                                history.node(),
+                                reason,
+                                /* afterFencingOf= */ Optional.empty()));
         }
         return steps;
     }

@@ -62,7 +62,10 @@ final class ReloadOrRestart {
             HistoryEntry entry,
             Optional<String> address,
             List<Difference> found) {
-        var result = situation.digests().compare(resource, node, entry, /* rescheduled= */ false, address);
+        var result =
+                situation
+                        .digests()
+                        .compare(resource, node, entry, /* rescheduled= */ false, address);
         if (result != Comparison.SAME && result != Comparison.UNKNOWN) {
             found.add(clear(resource, node, "resource parameters have changed"));
         }

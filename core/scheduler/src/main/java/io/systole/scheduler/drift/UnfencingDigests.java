@@ -76,7 +76,11 @@ public final class UnfencingDigests {
             secure.append(withoutSecrets).append(',');
             if (node.attribute(ALL).isPresent() && !isRecorded(node, ALL, name, digests.full()))
                 changes.add(
-                        new Change(device, full, /* onlySecrets= */ isRecorded(node, SECURE, name, digests.secure())));
+                        new Change(
+                                device,
+                                full,
+                                /* onlySecrets= */ isRecorded(
+                                        node, SECURE, name, digests.secure())));
         }
         return new Summary(all.toString(), secure.toString(), List.copyOf(changes));
     }

@@ -61,7 +61,8 @@ public record Cause(Reason reason, List<Cause> because) {
         var causesBySentence = new LinkedHashMap<String, List<Cause>>();
         var linkSentences =
                 causes.stream().filter(Cause::isLink).map(it -> wording.apply(it.reason)).toList();
-        // Collects the distinct sentences of this level in `causesBySentence`, each with the causes beneath
+        // Collects the distinct sentences of this level in `causesBySentence`, each with the causes
+        // beneath
         // it.
         for (Cause cause : withoutMootScores(causes))
             for (Cause part : cause.onlyRepeatsScore() ? cause.because : List.of(cause)) {
@@ -72,12 +73,15 @@ public record Cause(Reason reason, List<Cause> because) {
                             ReasonText.banned(ban, NameList.or(banned)),
                             new ArrayList<>(part.because));
                 else
-                    causesBySentence.computeIfAbsent(wording.apply(part.reason), _ -> new ArrayList<>())
+                    causesBySentence
+                            .computeIfAbsent(wording.apply(part.reason), _ -> new ArrayList<>())
                             .addAll(part.because);
             }
         causesBySentence.forEach((sentence, beneath) -> {
             boolean isNew =
-                    lines.putIfAbsent(sentence, new Line(depth, sentence, linkSentences.contains(sentence)))
+                    lines.putIfAbsent(
+                                    sentence,
+                                    new Line(depth, sentence, linkSentences.contains(sentence)))
                             == null;
             collect(beneath, isNew ? depth + 1 : depth, wording, lines);
         });

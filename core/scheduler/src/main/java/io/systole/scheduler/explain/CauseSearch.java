@@ -54,10 +54,13 @@ final class CauseSearch {
     private final DecidedPlan decided;
     private final Situation situation;
     private final Assignment assignment;
+
     /// Finds the causes that lie in a resource or node itself, such as settings and failures.
     private final OwnCauses own;
+
     /// Finds why a resource stays on its node.
     private final StayCauses stays;
+
     private final int maxDepth;
     private final Set<Query> seenQueries = new HashSet<>();
 
@@ -218,7 +221,9 @@ final class CauseSearch {
         var reason = new HoldReason.Migration(activity.migration());
         return activity.requiredNode().stream()
                 .map(node ->
-                        kept(new Hold(primitive, node, Hold.Strength.KEEP_NODE, reason), /* why= */ List.of()))
+                        kept(
+                                new Hold(primitive, node, Hold.Strength.KEEP_NODE, reason),
+                                /* why= */ List.of()))
                 .toList();
     }
 
@@ -322,9 +327,8 @@ final class CauseSearch {
         if (!isDecidedByOwnState) found.addAll(placementCauses(primitive, outcome));
         // That an instance stays promoted is explained only if the user has asked about it.
         if (!isDecidedByOwnState
-                && (isAskedAbout()
-                        || outcome.role() != Role.PROMOTED
-                        || outcome.is(Verb.PROMOTE))) found.addAll(role(primitive));
+                && (isAskedAbout() || outcome.role() != Role.PROMOTED || outcome.is(Verb.PROMOTE)))
+            found.addAll(role(primitive));
         if (!outcome.before().isEmpty())
             found.addAll(own.failedMigrations(primitive, it -> explainsOutcome(it, outcome)));
         return outcome.change().isEmpty() || (isDecidedByOwnState && !outcome.isStuck())
@@ -475,7 +479,9 @@ final class CauseSearch {
                                                     ? "is mounted"
                                                     : "runs")
                             : cold.because().reason();
-            found.add(new Reason.NotLive(name, detail, /* unset= */ isUnset && primitive.isVm()).asLeaf());
+            found.add(
+                    new Reason.NotLive(name, detail, /* unset= */ isUnset && primitive.isVm())
+                            .asLeaf());
         }
         if (!primitive.isVm()) return found;
         for (Colocation colocation : decided.index.primaries(primitive))

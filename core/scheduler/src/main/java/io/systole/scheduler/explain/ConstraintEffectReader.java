@@ -66,8 +66,11 @@ record ConstraintEffectReader(DecidedPlan decided) {
                                 time),
                         this::places);
         boolean isApart = colocation.score().isNegative();
-        if (ofDependent.isEmpty() || (isApart && ofPrimary.isEmpty())) return ConstraintEffects.State.IDLE;
-        return (isApart ? Collections.disjoint(ofDependent, ofPrimary) : ofPrimary.containsAll(ofDependent))
+        if (ofDependent.isEmpty() || (isApart && ofPrimary.isEmpty()))
+            return ConstraintEffects.State.IDLE;
+        return (isApart
+                        ? Collections.disjoint(ofDependent, ofPrimary)
+                        : ofPrimary.containsAll(ofDependent))
                 ? ConstraintEffects.State.MET
                 : ConstraintEffects.State.BROKEN;
     }

@@ -47,10 +47,13 @@ final class DecidedPlan {
     private final Map<String, ResourceChange> changes = new HashMap<>();
     private final Map<Primitive, Outcome> outcomes = new HashMap<>();
     private final List<ImpactAnalysis> rounds;
+
     /// Caches the plans of earlier rounds, for [#without].
     private final Map<ImpactAnalysis, DecidedPlan> earlier = new HashMap<>();
+
     /// Caches the results of [#withoutSecrets].
     private final Map<String, String> masked = new HashMap<>();
+
     private final Outcome.Status status;
     private @Nullable Map<String, ServiceWait> serviceWaits;
 

@@ -88,7 +88,10 @@ public final class Explanation {
     /// Returns the configuration changes of running resources that the plan ignores, because only secrets differ, and secrets may
     /// be masked in the CIB. The wording is that of `crm_simulate`.
     public List<String> maskedChanges() {
-        return drift.secretChanges().stream().distinct().map(Explanation::secretChangeText).toList();
+        return drift.secretChanges().stream()
+                .distinct()
+                .map(Explanation::secretChangeText)
+                .toList();
     }
 
     private static String secretChangeText(SecretChange change) {
@@ -312,7 +315,8 @@ public final class Explanation {
         if (verb.filter(it -> it.interrupts() && it != ResourceChange.Verb.RECOVER).isEmpty())
             return false;
         return primitive.isMigratable()
-                || analysis.possibleCauses(primitive, /* widely= */ false).anyMatch(Primitive::isMigratable);
+                || analysis.possibleCauses(primitive, /* widely= */ false)
+                        .anyMatch(Primitive::isMigratable);
     }
 
     /// Returns every score that placement used, in the order of use and in the format of `crm_simulate`.

@@ -26,8 +26,10 @@ record NamedInstances(Resource collective, String name, List<Primitive> all, int
     static NamedInstances of(Resource resource) {
         return switch (resource) {
             case Primitive primitive ->
-                    new NamedInstances(primitive, primitive.id(), List.of(primitive), /* most= */ 1);
-            case Group group -> new NamedInstances(group, group.id(), group.members(), /* most= */ 1);
+                    new NamedInstances(
+                            primitive, primitive.id(), List.of(primitive), /* most= */ 1);
+            case Group group ->
+                    new NamedInstances(group, group.id(), group.members(), /* most= */ 1);
             case Clone clone -> of(clone, clone.baseId(), _ -> true);
             case Bundle bundle -> {
                 var containers = bundle.replicas().stream().map(Bundle.Replica::container).toList();

@@ -20,7 +20,10 @@ record NodeChoiceExplainer(DecidedPlan decided) {
             if (!node.isClusterNode() && !scores.has(node)) continue;
             boolean chosen = place.filter(node::equals).isPresent();
             List<Cause> obstacles =
-                    chosen ? List.of() : obstacles(primitive, node, new CauseSearch(decided, /* maxDepth= */ 1));
+                    chosen
+                            ? List.of()
+                            : obstacles(
+                                    primitive, node, new CauseSearch(decided, /* maxDepth= */ 1));
             var parts = ScorePart.of(scores, node);
             standings.add(new NodeRating(node.name(), chosen, scores.of(node), parts, obstacles));
         }
@@ -64,7 +67,8 @@ record NodeChoiceExplainer(DecidedPlan decided) {
         Outcome outcome = decided.outcome(primitive);
         boolean endsThere = outcome.after().contains(node.name());
         Verdict verdict = endsThere ? Verdict.COMES : Verdict.STAYS_AWAY;
-        if (outcome.before().contains(node.name())) verdict = endsThere ? Verdict.STAYS : Verdict.LEAVES;
+        if (outcome.before().contains(node.name()))
+            verdict = endsThere ? Verdict.STAYS : Verdict.LEAVES;
         var found = new ArrayList<Cause>();
         if (!endsThere) {
             found.addAll(obstacles(primitive, node, new CauseSearch(decided)));

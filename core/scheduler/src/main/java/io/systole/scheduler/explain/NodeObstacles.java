@@ -103,7 +103,8 @@ final class NodeObstacles {
         }
         // Scores are not worth comparing if the resource has to follow a partner to another node.
         if (bans.stream().noneMatch(it -> it.reason() instanceof Reason.PartnerElsewhere))
-            compare(primitive, node, /* hasOtherObstacle= */ !found.isEmpty()).ifPresent(found::add);
+            compare(primitive, node, /* hasOtherObstacle= */ !found.isEmpty())
+                    .ifPresent(found::add);
         // If the scores explain nothing, a mandatory colocation may.
         if (found.isEmpty())
             for (Colocation colocation : decided.index.primaries(primitive))
@@ -219,7 +220,9 @@ final class NodeObstacles {
                         : stopsOnDrain ? OwnCauses.setting(resource, "on-drain") : List.of();
         return why.isEmpty()
                 ? why
-                : List.of(new Reason.Disabled(resource.plainName(), /* requested= */ false).causedBy(why));
+                : List.of(
+                        new Reason.Disabled(resource.plainName(), /* requested= */ false)
+                                .causedBy(why));
     }
 
     private List<Cause> tooManyFailures(String id, Node node) {
@@ -277,7 +280,10 @@ final class NodeObstacles {
                 found.add(banned.causedBy(new RoomCauses(decided).newcomers(resource, node)));
             if (ban.reason() instanceof BanReason.Shutdown)
                 found.add(
-                        new Reason.NotLive(resource.plainName(), ban.reason().describe(), /* unset= */ false)
+                        new Reason.NotLive(
+                                        resource.plainName(),
+                                        ban.reason().describe(),
+                                        /* unset= */ false)
                                 .asLeaf());
             ban.reason().relatedResource().map(search::kept).ifPresent(found::addAll);
         }
@@ -458,7 +464,9 @@ final class NodeObstacles {
             if (!handedOn.contains(colocation.id())) continue;
             for (Primitive partner : colocation.dependent().top().primitives()) {
                 var wanted = ScorePart.positiveConstraints(assignment.scores(partner), node);
-                var stays = new Reason.Stays(partner.plainName(), node.name(), wanted, /* hasChoice= */ true);
+                var stays =
+                        new Reason.Stays(
+                                partner.plainName(), node.name(), wanted, /* hasChoice= */ true);
                 if (partner != resource && !wanted.isEmpty())
                     found.add(stays.causedBy(origins.of(wanted, node)));
             }

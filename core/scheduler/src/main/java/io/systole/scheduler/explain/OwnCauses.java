@@ -73,7 +73,9 @@ final class OwnCauses {
         var found = new ArrayList<Cause>();
         for (Node node : activity.active())
             if (situation.of(node).maintenance() && !situation.of(node).online())
-                found.add(new Reason.MayStillRun(name, node.name(), /* maintenance= */ true).asLeaf());
+                found.add(
+                        new Reason.MayStillRun(name, node.name(), /* maintenance= */ true)
+                                .asLeaf());
         if (primitive.isRemoved()) found.add(new Reason.Removed(name).asLeaf());
         if (activity.blocked())
             found.add(
@@ -83,7 +85,9 @@ final class OwnCauses {
         if (!assignment.isManaged(primitive)) found.addAll(unmanaged(primitive));
         if (inventory.options().stopAll()) found.add(new Reason.EverythingStopped().asLeaf());
         if (primitive.targetRole() == Role.STOPPED)
-            found.add(new Reason.Disabled(name, /* requested= */ true).causedBy(setting(primitive, "target-role")));
+            found.add(
+                    new Reason.Disabled(name, /* requested= */ true)
+                            .causedBy(setting(primitive, "target-role")));
         found.addAll(tickets(primitive));
         return found;
     }
@@ -106,7 +110,11 @@ final class OwnCauses {
                                                 && !it.task().equals(Task.STOP))
                                 .isPresent())
                 .map(node ->
-                        new Reason.MayStillRun(primitive.plainName(), node.name(), /* maintenance= */ false).asLeaf())
+                        new Reason.MayStillRun(
+                                        primitive.plainName(),
+                                        node.name(),
+                                        /* maintenance= */ false)
+                                .asLeaf())
                 .toList();
     }
 
@@ -345,7 +353,9 @@ final class OwnCauses {
     Cause ticket(Resource resource, String ticket) {
         var state = situation.tickets().get(ticket);
         return new Reason.TicketMissing(
-                        resource.plainName(), ticket, /* standby= */ state != null && state.isGranted())
+                        resource.plainName(),
+                        ticket,
+                        /* standby= */ state != null && state.isGranted())
                 .asLeaf();
     }
 
@@ -399,7 +409,8 @@ final class OwnCauses {
                         .fencing()
                         .filter(_ -> state == Reason.NodeState.UNCLEAN)
                         .map(it -> it.reason().words());
-        return new Reason.NodeUnfit(node.name(), state, detail, /* answers= */ condition.online()).causedBy(why);
+        return new Reason.NodeUnfit(node.name(), state, detail, /* answers= */ condition.online())
+                .causedBy(why);
     }
 
     private static Reason.NodeState state(NodeCondition condition) {

@@ -45,7 +45,8 @@ final class ReasonText {
             case Reason.TooManyFailures(var name, var node, var count, var most) ->
                     "%s has failed too often on %s (fail count %s, migration-threshold %s)"
                             .formatted(name, node, Score.of(count), Score.of(most));
-            case Reason.NoRoom it -> it.node() + " has no room for " + it.resource() + shortages(it);
+            case Reason.NoRoom it ->
+                    it.node() + " has no room for " + it.resource() + shortages(it);
             case Reason.NoCapacity(var node, var names) ->
                     "%s declares no capacity for %s, so by placement-strategy it has no room"
                             .formatted(node, NameList.and(names));
@@ -65,7 +66,12 @@ final class ReasonText {
             case Reason.NodeIsFull(var name, var node, var most) ->
                     "%s has as many instances of %s as it may have: %d".formatted(node, name, most);
             case Reason.Follows(var name, var tie, var bond, var other) ->
-                    name + tie(tie) + other.name() + inParentheses(bond) + ", and " + other.clause();
+                    name
+                            + tie(tie)
+                            + other.name()
+                            + inParentheses(bond)
+                            + ", and "
+                            + other.clause();
             case Reason.NotInterleaved(var name, var partner) ->
                     "each instance of %s depends on all instances of %s, because %1$s lacks interleave=true"
                             .formatted(name, partner);
@@ -395,7 +401,8 @@ final class ReasonText {
     private static String requested(Reason.Requested it) {
         var request = it.request();
         String note = it.detail().map(text -> " (" + text + ")").orElse("");
-        String noExpiry = ", with no expiry: a move, ban or pin has left '" + request.id() + "' behind";
+        String noExpiry =
+                ", with no expiry: a move, ban or pin has left '" + request.id() + "' behind";
         String end = request.until().map(time -> " until " + time + note).orElse(note + noExpiry);
         return switch (request.kind()) {
             case PIN -> it.resource() + " is pinned to " + request.node() + end;

@@ -107,7 +107,8 @@ final class RoleCauses {
         String name = clone.configuredId();
         int most = clone.copies().promotedMax();
         Score best = finalScore(rival);
-        return new Reason.Outranked(name, node.name(), other.name(), finalScore(instance), best, most)
+        return new Reason.Outranked(
+                        name, node.name(), other.name(), finalScore(instance), best, most)
                 .causedBy(why);
     }
 

@@ -59,7 +59,8 @@ final class StayCauses {
         // partners are not there. So they don't prove that no other node could run it.
         boolean followsOthers =
                 primitive.parent().isPresent() || !decided.index.primaries(primitive).isEmpty();
-        boolean hasChoice = followsOthers || otherUsableNodes.anyMatch(it -> !scores.of(it).isNegative());
+        boolean hasChoice =
+                followsOthers || otherUsableNodes.anyMatch(it -> !scores.of(it).isNegative());
         var stays = new Reason.Stays(primitive.plainName(), node.name(), favouring, hasChoice);
         return List.of(
                 stays.causedBy(

@@ -245,7 +245,8 @@ final class Summarizer {
                             role,
                             nextRole,
                             reasonSource.flatMap(PlannedAction::reason).map(ActionReason::words),
-                            /* blocked= */ decisive.isPresent() && !plan.isRunnable(decisive.get())));
+                            /* blocked= */ decisive.isPresent()
+                                    && !plan.isRunnable(decisive.get())));
         }
     }
 

@@ -23,6 +23,7 @@ public final class ControllerGraph {
     private static final Duration SOON = Duration.ofSeconds(2);
 
     private final String featureSet;
+
     /// Maps each step's plain number to the number that includes its notes.
     private final Map<Integer, Integer> numbersWithNotes = new LinkedHashMap<>();
 

@@ -23,8 +23,10 @@ public final class GraphWriter {
     private final Assignment assignment;
     private final StepWriter steps;
     private final int priorityLimit;
+
     /// The ids of the actions that have a step, and of those that some step waits for.
     private final BitSet written = new BitSet();
+
     private final BitSet awaited = new BitSet();
     private final List<Synapse> synapses = new ArrayList<>();
 

@@ -44,7 +44,8 @@ final class StepAttributes {
         addParameters(action, attributes);
         if (action.is(Task.MIGRATE_TO))
             action.primitive().ifPresent(vm -> addThrottle(vm, attributes));
-        action.meta().forEach((name, value) -> putMeta(attributes, name, value, /* overwrite= */ false));
+        action.meta()
+                .forEach((name, value) -> putMeta(attributes, name, value, /* overwrite= */ false));
         if (addressed && action.node().isPresent()) {
             Node node = action.node().get();
             putMeta(attributes, "on_node", node.name().value(), /* overwrite= */ false);
@@ -120,12 +121,19 @@ final class StepAttributes {
     private static void addOfPrimitive(Primitive primitive, Map<String, String> attributes) {
         primitive
                 .instanceNumber()
-                .ifPresent(number -> putMeta(attributes, "clone", Integer.toString(number), /* overwrite= */ true));
+                .ifPresent(number ->
+                        putMeta(
+                                attributes,
+                                "clone",
+                                Integer.toString(number),
+                                /* overwrite= */ true));
         primitive
                 .meta("remote-node")
-                .ifPresent(guest -> putMeta(attributes, "remote_node", guest, /* overwrite= */ true));
+                .ifPresent(
+                        guest -> putMeta(attributes, "remote_node", guest, /* overwrite= */ true));
         launcherOf(primitive)
-                .ifPresent(launcher -> putMeta(attributes, "container", launcher.id(), /* overwrite= */ true));
+                .ifPresent(launcher ->
+                        putMeta(attributes, "container", launcher.id(), /* overwrite= */ true));
         externalAddress(primitive)
                 .ifPresent(address -> attributes.put("pcmk_external_ip", address));
     }
@@ -146,14 +154,30 @@ final class StepAttributes {
 
     private static void addOfClone(Clone clone, Map<String, String> attributes) {
         var copies = clone.copies();
-        putMeta(attributes, "globally_unique", Boolean.toString(clone.isUnique()), /* overwrite= */ true);
-        putMeta(attributes, "notify", Boolean.toString(clone.options().notifies()), /* overwrite= */ true);
+        putMeta(
+                attributes,
+                "globally_unique",
+                Boolean.toString(clone.isUnique()),
+                /* overwrite= */ true);
+        putMeta(
+                attributes,
+                "notify",
+                Boolean.toString(clone.options().notifies()),
+                /* overwrite= */ true);
         putMeta(attributes, "clone_max", Integer.toString(copies.max()), /* overwrite= */ true);
-        putMeta(attributes, "clone_node_max", Integer.toString(copies.perNode()), /* overwrite= */ true);
+        putMeta(
+                attributes,
+                "clone_node_max",
+                Integer.toString(copies.perNode()),
+                /* overwrite= */ true);
         if (!clone.isPromotable()) return;
         // Older agents know only the names with "master".
         for (String prefix : new String[] {"promoted", "master"}) {
-            putMeta(attributes, prefix + "_max", Integer.toString(copies.promotedMax()), /* overwrite= */ true);
+            putMeta(
+                    attributes,
+                    prefix + "_max",
+                    Integer.toString(copies.promotedMax()),
+                    /* overwrite= */ true);
             putMeta(
                     attributes,
                     prefix + "_node_max",
@@ -168,8 +192,12 @@ final class StepAttributes {
         if (host.isEmpty()) return;
         action.resource()
                 .flatMap(resource -> resource.meta("container-attribute-target"))
-                .ifPresent(
-                        target -> putMeta(attributes, "container_attribute_target", target, /* overwrite= */ true));
+                .ifPresent(target ->
+                        putMeta(
+                                attributes,
+                                "container_attribute_target",
+                                target,
+                                /* overwrite= */ true));
         putMeta(attributes, "physical_host", host.get().name().value(), /* overwrite= */ true);
     }
 }

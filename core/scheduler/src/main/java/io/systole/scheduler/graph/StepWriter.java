@@ -44,7 +44,9 @@ final class StepWriter {
                 kind,
                 action.task(),
                 executorKey(action),
-                /* internalKey= */ historyId(action).isPresent() ? Optional.of(action.key()) : Optional.empty(),
+                /* internalKey= */ historyId(action).isPresent()
+                        ? Optional.of(action.key())
+                        : Optional.empty(),
                 node.map(target -> new Step.Target(target.name().value(), target.id())),
                 node.isPresent()
                         ? routes.router(action).map(router -> router.name().value())

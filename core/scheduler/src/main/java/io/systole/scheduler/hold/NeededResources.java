@@ -49,8 +49,10 @@ final class NeededResources {
     private final Situation situation;
     private final Needs needs;
     private final ServingInstances serving;
+
     /// The actions that the reviewed plan executes, by resource.
     private final Map<Primitive, List<PlannedAction>> actions = new HashMap<>();
+
     private final Map<Primitive, Hold> newHolds = new LinkedHashMap<>();
     private final ArrayDeque<Primitive> toExamine = new ArrayDeque<>();
 
@@ -72,7 +74,8 @@ final class NeededResources {
 
     /// Examines every primitive, and holds what it needs. A newly held resource stays, too, so it is examined again.
     private List<Hold> findHolds() {
-        if (actions.keySet().stream().noneMatch(it -> goesDown(it, /* fromPromoted= */ true))) return List.of();
+        if (actions.keySet().stream().noneMatch(it -> goesDown(it, /* fromPromoted= */ true)))
+            return List.of();
         for (Resource resource : situation.inventory().all())
             if (resource instanceof Primitive primitive) toExamine.add(primitive);
         while (!toExamine.isEmpty()) {

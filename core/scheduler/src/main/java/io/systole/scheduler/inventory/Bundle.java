@@ -37,7 +37,15 @@ public final class Bundle extends Collective {
             Map<String, String> meta,
             Options options,
             int perHost) {
-        super(index, id, definition, /* parent= */ null, meta, options, /* instanceNumber= */ OptionalInt.empty(), /* removed= */ false);
+        super(
+                index,
+                id,
+                definition,
+                /* parent= */ null,
+                meta,
+                options,
+                /* instanceNumber= */ OptionalInt.empty(),
+                /* removed= */ false);
         this.perHost = perHost;
     }
 

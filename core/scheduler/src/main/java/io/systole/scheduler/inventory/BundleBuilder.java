@@ -45,7 +45,12 @@ final class BundleBuilder {
                                 definition.id(),
                                 definition,
                                 meta,
-                                builder.options(definition, /* parent= */ null, meta, layout.unique(), /* promotable= */ false),
+                                builder.options(
+                                        definition,
+                                        /* parent= */ null,
+                                        meta,
+                                        layout.unique(),
+                                        /* promotable= */ false),
                                 layout.perHost()));
         new Expansion(bundle, layout).expand();
         bundle.setNodesAtCreation(inventoryBuilder.nodes().size());
@@ -96,7 +101,8 @@ final class BundleBuilder {
 
         private Replica replica(int number) {
             var instance = inner.map(clone -> (Primitive) clone.children().get(number));
-            var place = new Place(bundle, /* instance= */ OptionalInt.empty(), /* removed= */ false);
+            var place =
+                    new Place(bundle, /* instance= */ OptionalInt.empty(), /* removed= */ false);
             var container =
                     builder.primitive(parts.container(number), place, utilizationOf(instance));
             var addressText = layout.address(number);

@@ -114,11 +114,15 @@ record BundleLayout(
         }
         if (definition.primitive().isPresent()) {
             String key = "/etc/pacemaker/authkey";
-            mounts.add(new Mount(key, /* perReplica= */ false, key, /* options= */ Optional.empty()));
+            mounts.add(
+                    new Mount(key, /* perReplica= */ false, key, /* options= */ Optional.empty()));
             if (needsLog)
                 mounts.add(
                         new Mount(
-                                "/var/log/pacemaker/bundles", /* perReplica= */ true, "/var/log", /* options= */ Optional.empty()));
+                                "/var/log/pacemaker/bundles",
+                                /* perReplica= */ true,
+                                "/var/log",
+                                /* options= */ Optional.empty()));
         }
         return List.copyOf(mounts);
     }

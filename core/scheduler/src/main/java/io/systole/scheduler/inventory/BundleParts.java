@@ -94,7 +94,11 @@ final class BundleParts {
         attributes.put("provider", "heartbeat");
         attributes.put("type", agent);
         OperationDefinition monitor =
-                ImplicitConnection.operation(Task.MONITOR, /* interval= */ "60s", /* timeout= */ "", name + "-monitor-60s");
+                ImplicitConnection.operation(
+                        Task.MONITOR,
+                        /* interval= */ "60s",
+                        /* timeout= */ "",
+                        name + "-monitor-60s");
         return new PrimitiveDefinition(
                 attributes,
                 /* metaAttributes= */ List.of(),

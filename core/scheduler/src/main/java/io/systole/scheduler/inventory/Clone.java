@@ -33,7 +33,15 @@ public final class Clone extends Collective {
             boolean removed,
             Copies copies,
             boolean forcedAnonymous) {
-        super(index, id, definition, parent, meta, options, /* instanceNumber= */ OptionalInt.empty(), removed);
+        super(
+                index,
+                id,
+                definition,
+                parent,
+                meta,
+                options,
+                /* instanceNumber= */ OptionalInt.empty(),
+                removed);
         this.copies = copies;
         this.forcedAnonymous = forcedAnonymous;
     }

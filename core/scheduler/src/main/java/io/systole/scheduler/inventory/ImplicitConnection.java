@@ -24,7 +24,12 @@ final class ImplicitConnection {
     private ImplicitConnection(String name) {
         this.name = name;
         add(meta, "meta_attributes", "internal_rsc", "true");
-        operations.add(operation(Task.MONITOR, /* interval= */ "30s", /* timeout= */ "30s", name + "-monitor-30s"));
+        operations.add(
+                operation(
+                        Task.MONITOR,
+                        /* interval= */ "30s",
+                        /* timeout= */ "30s",
+                        name + "-monitor-30s"));
     }
 
     static ImplicitConnection to(String node) {
@@ -73,7 +78,8 @@ final class ImplicitConnection {
     }
 
     private NameValueBlock block(String kind, List<NameValue> pairs) {
-        return new NameValueBlock(name + "-" + kind, Score.ZERO, /* rule= */ Optional.empty(), pairs);
+        return new NameValueBlock(
+                name + "-" + kind, Score.ZERO, /* rule= */ Optional.empty(), pairs);
     }
 
     static OperationDefinition operation(

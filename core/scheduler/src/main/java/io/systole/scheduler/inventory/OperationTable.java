@@ -31,6 +31,7 @@ final class OperationTable {
     private final Parameters parameters;
     private final RuleContext context;
     private final List<NameValueBlock> defaults;
+
     /// Caches the results of [#meta]. The instances of a clone share a definition, and so an entry.
     private final IdentityHashMap<ResourceDefinition, Map<TaskAndInterval, Map<String, String>>>
             tables = new IdentityHashMap<>();

@@ -21,7 +21,11 @@ final class ResourceBuilder {
     /// @param instance the number of the clone instance that it is or belongs to
     /// @param removed  known only from history, or beyond `clone-max`
     record Place(@Nullable Collective parent, OptionalInt instance, boolean removed) {
-        static final Place TOP = new Place(/* parent= */ null, /* instance= */ OptionalInt.empty(), /* removed= */ false);
+        static final Place TOP =
+                new Place(
+                        /* parent= */ null,
+                        /* instance= */ OptionalInt.empty(),
+                        /* removed= */ false);
 
         static Place in(Collective parent) {
             return new Place(parent, parent.instanceNumber(), parent.isRemoved());
@@ -67,7 +71,13 @@ final class ResourceBuilder {
 
     /// Adds a top-level resource that is no longer configured, but still has a history.
     Primitive removed(PrimitiveDefinition definition) {
-        var primitive = primitive(definition, new Place(/* parent= */ null, /* instance= */ OptionalInt.empty(), /* removed= */ true));
+        var primitive =
+                primitive(
+                        definition,
+                        new Place(
+                                /* parent= */ null,
+                                /* instance= */ OptionalInt.empty(),
+                                /* removed= */ true));
         inventoryBuilder.resources().addTopLevel(primitive);
         return primitive;
     }
@@ -154,7 +164,13 @@ final class ResourceBuilder {
             ResourceDefinition definition, Place place, Map<String, String> meta) {
         // Outside a clone a resource is unique, and not promotable.
         if (place.parent == null || !(place.parent.top() instanceof Clone clone)) {
-            return optionsReader.read(definition, place.parent, meta, /* unique= */ true, /* promotable= */ false, /* topPromotable= */ false);
+            return optionsReader.read(
+                    definition,
+                    place.parent,
+                    meta,
+                    /* unique= */ true,
+                    /* promotable= */ false,
+                    /* topPromotable= */ false);
         }
         return optionsReader.read(
                 definition,
@@ -178,7 +194,8 @@ final class ResourceBuilder {
             Map<String, String> meta,
             boolean unique,
             boolean promotable) {
-        return optionsReader.read(definition, parent, meta, unique, promotable, /* topPromotable= */ promotable);
+        return optionsReader.read(
+                definition, parent, meta, unique, promotable, /* topPromotable= */ promotable);
     }
 
     Map<String, String> utilization(PrimitiveDefinition definition) {

@@ -45,7 +45,11 @@ public final class ArrivalMonitorPlanner {
     private static boolean isHarmless(Inventory inventory, Primitive resource) {
         return inventory.cib().pacemaker().recordsMigrationsSeparately()
                 && !OperationOptions.of(
-                                inventory, resource, Task.MONITOR, Interval.ONCE, /* node= */ Optional.empty())
+                                inventory,
+                                resource,
+                                Task.MONITOR,
+                                Interval.ONCE,
+                                /* node= */ Optional.empty())
                         .failureResetsHost(inventory.options());
     }
 

@@ -85,7 +85,12 @@ final class RememberedParameters {
                 || entry.task().equals(Task.NOTIFY)) return false;
         return switch (situation
                 .digests()
-                .compare(resource, node, entry, /* rescheduled= */ false, /* address= */ Optional.empty())) {
+                .compare(
+                        resource,
+                        node,
+                        entry,
+                        /* rescheduled= */ false,
+                        /* address= */ Optional.empty())) {
             case RESTART, DIFFERS -> true;
             case SAME, UNKNOWN -> false;
         };

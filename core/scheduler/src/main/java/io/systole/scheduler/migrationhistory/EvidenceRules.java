@@ -74,9 +74,11 @@ final class EvidenceRules {
 
     private final InventoryBuilder inventory;
     private final Primitive resource;
+
     /// The recorded half of the migration: a departure (`migrate_to`) or an arrival (`migrate_from`). It is *denied* if the
     /// source's agent has reported that the VM did not leave, and *answered* if the agent has exited by itself.
     private final RecordedMigration attempt;
+
     private final End source;
     private final End target;
     private final List<NodeReport> reports;
@@ -129,7 +131,8 @@ final class EvidenceRules {
                         && !source.says(ProbeAnswer.RUNS);
         if (!applies) return Optional.empty();
         List<Node> toProbe = ends().filter(it -> it.says(ProbeAnswer.OPEN)).map(End::node).toList();
-        return conclude(/* atSource= */ NOT_HERE, /* atTarget= */ HERE, Gap.SIGHT_OF_TARGET, toProbe);
+        return conclude(
+                /* atSource= */ NOT_HERE, /* atTarget= */ HERE, Gap.SIGHT_OF_TARGET, toProbe);
     }
 
     /// Whether the guest has left the source, and the entry of the failed `migrate_from` is gone. Only the count of failed
@@ -160,7 +163,8 @@ final class EvidenceRules {
                         && !target.report().hasStopped()
                         && reports.stream().noneMatch(it -> it.answer() == ProbeAnswer.RUNS);
         if (!applies) return Optional.empty();
-        return conclude(/* atSource= */ HERE, /* atTarget= */ HERE, Gap.ARRIVAL, /* toProbe= */ List.of());
+        return conclude(
+                /* atSource= */ HERE, /* atTarget= */ HERE, Gap.ARRIVAL, /* toProbe= */ List.of());
     }
 
     /// Row 4 of the table. Requests new probes of both hosts, at intervals that grow with the time since `migrate_to` ended.
@@ -207,9 +211,18 @@ final class EvidenceRules {
         if (!applies) return Optional.empty();
         if (attempt.isDenied() && !target.mayHaveGuest()) {
             if (EarlyFailure.isReported(attempt.entry())) return Optional.empty();
-            if (awaitsReport()) return conclude(/* atSource= */ HERE, /* atTarget= */ NOT_HERE, Gap.ANSWER, /* toProbe= */ List.of());
+            if (awaitsReport())
+                return conclude(
+                        /* atSource= */ HERE,
+                        /* atTarget= */ NOT_HERE,
+                        Gap.ANSWER,
+                        /* toProbe= */ List.of());
         }
-        return conclude(/* atSource= */ HERE, /* atTarget= */ target.mayHaveGuest() ? LEFTOVER : NOT_HERE, Gap.NONE, /* toProbe= */ List.of())
+        return conclude(
+                        /* atSource= */ HERE,
+                        /* atTarget= */ target.mayHaveGuest() ? LEFTOVER : NOT_HERE,
+                        Gap.NONE,
+                        /* toProbe= */ List.of())
                 .map(MigrationConclusion::damaged);
     }
 

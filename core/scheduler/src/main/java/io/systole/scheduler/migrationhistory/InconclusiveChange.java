@@ -64,7 +64,8 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
                 HistoryOrder.newest(
                         entries, it -> isConfirmation(it) && it.callId() > changeResult.callId());
         if (confirmation.isEmpty())
-            return Optional.of(new InconclusiveChange(Stage.UNCONFIRMED, attempt, /* answer= */ ""));
+            return Optional.of(
+                    new InconclusiveChange(Stage.UNCONFIRMED, attempt, /* answer= */ ""));
         HistoryEntry result = confirmation.get();
         boolean isAnswered = result.status() == ExecutionStatus.DONE.code();
         if (isAnswered && result.exitCode() == ExitCode.NOT_RUNNING) return Optional.empty();

@@ -43,7 +43,8 @@ final class NodeReport {
 
     /// Whether another start or migration has begun there since, so that the attempt no longer matters.
     boolean isSettled() {
-        return entries.stream().anyMatch(it -> isStartOrMigration(it) && isLater(it) && !isArrival(it));
+        return entries.stream()
+                .anyMatch(it -> isStartOrMigration(it) && isLater(it) && !isArrival(it));
     }
 
     private static boolean isStartOrMigration(HistoryEntry entry) {
@@ -83,7 +84,9 @@ final class NodeReport {
     /// Whether any operation has completed there since, so that the state needn't be concluded from the migration.
     boolean hasNewerResult() {
         return entries.stream()
-                .anyMatch(it -> isAnswer(it) || (isStartOrMigration(it) && it.isCompleted() && isLater(it)));
+                .anyMatch(it ->
+                        isAnswer(it)
+                                || (isStartOrMigration(it) && it.isCompleted() && isLater(it)));
     }
 
     /// Whether a recurring monitor or a [ChangeMonitor] has answered on the node since. These monitors never run for a leftover

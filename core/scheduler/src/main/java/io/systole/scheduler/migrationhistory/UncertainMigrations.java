@@ -68,8 +68,10 @@ public final class UncertainMigrations {
     public boolean isOutdated(MigratedResource subject, HistoryEntry entry, String host) {
         return status.migrations(subject.name()).stream()
                 .filter(it -> it.entry() == entry && it.host().equals(host) && !isUntraceable(it))
-                .anyMatch(
-                        it -> it.hasFailed() || (isSuccessfulDeparture(it) && haveBothEndsReported(it, subject)));
+                .anyMatch(it ->
+                        it.hasFailed()
+                                || (isSuccessfulDeparture(it)
+                                        && haveBothEndsReported(it, subject)));
     }
 
     /// Returns the sources and targets of uncertain migrations that have left the cluster while the resource may have run on
@@ -87,7 +89,8 @@ public final class UncertainMigrations {
 
     /// Whether the resource may be on this end of the migration. Without a later answer, only the node that recorded the
     /// attempt counts. The other end may have no history, and then runs nothing, because fencing deletes the history.
-    private boolean mayHaveResource(RecordedMigration attempt, String end, MigratedResource subject) {
+    private boolean mayHaveResource(
+            RecordedMigration attempt, String end, MigratedResource subject) {
         return switch (nodeReport(attempt, end, subject).answer()) {
             case RUNS, FAILED, LOST -> true;
             case ABSENT -> false;
@@ -166,7 +169,8 @@ public final class UncertainMigrations {
                         isSuccessfulDeparture(it)
                                 && !nodeReport(it, it.source(), subject).hasNewerResult())
                 .filter(it ->
-                        hasRunAgainWithoutArrival(it, subject) || hasArrivedFromTarget(it, attempts, subject))
+                        hasRunAgainWithoutArrival(it, subject)
+                                || hasArrivedFromTarget(it, attempts, subject))
                 .flatMap(it -> inventoryBuilder.node(it.source()).stream())
                 .findFirst()
                 .map(source -> new MigrationConclusion(Map.of(source, Place.LEFTOVER)));
@@ -175,7 +179,8 @@ public final class UncertainMigrations {
     /// Whether the resource has run again since a `migrate_to` whose arrival was never recorded, but not on the source. The
     /// source may then look as if it had never stopped the resource, because a pending probe replaces the record of the
     /// stop.
-    private boolean hasRunAgainWithoutArrival(RecordedMigration departure, MigratedResource subject) {
+    private boolean hasRunAgainWithoutArrival(
+            RecordedMigration departure, MigratedResource subject) {
         String target = departure.target();
         return status.arrivalOf(departure).filter(HistoryEntry::succeeded).isEmpty()
                 && !nodeReport(departure, departure.source(), subject).isSettled()

@@ -30,6 +30,7 @@ public final class Needs {
 
     /// The mandatory orderings that need only a minimum number of their first resources.
     private final List<Ordering.AtLeast> minimumOrderings = new ArrayList<>();
+
     private final Map<Primitive, List<Need>> cache = new HashMap<>();
 
     public Needs(Constraints constraints) {

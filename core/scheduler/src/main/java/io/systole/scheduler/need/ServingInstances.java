@@ -61,7 +61,9 @@ public final class ServingInstances {
                 instances.stream()
                         .filter(it -> !Collections.disjoint(situation.of(it).active(), nodes))
                         .toList();
-        return local.isEmpty() ? new InUse(instances, /* isLocal= */ false) : new InUse(local, /* isLocal= */ true);
+        return local.isEmpty()
+                ? new InUse(instances, /* isLocal= */ false)
+                : new InUse(local, /* isLocal= */ true);
     }
 
     /// Returns the instance and its possible replacements: the other instances of its clone. In a cloned group, only instances of
@@ -117,7 +119,8 @@ public final class ServingInstances {
     public boolean staysUp(Resource supplier, TaskName task) {
         if (supplier instanceof Primitive primitive) return staysUp(primitive, task);
         boolean oneIsEnough = supplier instanceof Clone;
-        // The first child that stays up decides for a clone, and the first that does not for a group.
+        // The first child that stays up decides for a clone, and the first that does not for a
+        // group.
         for (Resource child : supplier.children())
             if (staysUp(child, task) == oneIsEnough) return oneIsEnough;
         return !oneIsEnough;

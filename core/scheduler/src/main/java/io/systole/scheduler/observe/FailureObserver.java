@@ -75,7 +75,9 @@ final class FailureObserver {
     private static FailureSummary.Operation operation(FailedOperation failed) {
         var entry = failed.entry();
         var details = new ArrayList<FailureSummary.Detail>();
-        details.add(new FailureSummary.Detail("call", Long.toString(entry.callId()), /* quoted= */ false));
+        details.add(
+                new FailureSummary.Detail(
+                        "call", Long.toString(entry.callId()), /* quoted= */ false));
         String status =
                 ExecutionStatus.of(entry.status())
                         .map(ExecutionStatus::toString)
@@ -84,14 +86,19 @@ final class FailureObserver {
         entry.attribute("exit-reason")
                 .filter(reason -> !reason.isEmpty())
                 .ifPresent(reason ->
-                        details.add(new FailureSummary.Detail("exitreason", reason, /* quoted= */ true)));
+                        details.add(
+                                new FailureSummary.Detail(
+                                        "exitreason", reason, /* quoted= */ true)));
         if (entry.lastChange() > 0)
             details.add(
-                    new FailureSummary.Detail("last-rc-change", time(entry.lastChange()), /* quoted= */ true));
+                    new FailureSummary.Detail(
+                            "last-rc-change", time(entry.lastChange()), /* quoted= */ true));
         duration(entry, "queue-time")
-                .ifPresent(ms -> details.add(new FailureSummary.Detail("queued", ms, /* quoted= */ false)));
+                .ifPresent(ms ->
+                        details.add(new FailureSummary.Detail("queued", ms, /* quoted= */ false)));
         duration(entry, "exec-time")
-                .ifPresent(ms -> details.add(new FailureSummary.Detail("exec", ms, /* quoted= */ false)));
+                .ifPresent(ms ->
+                        details.add(new FailureSummary.Detail("exec", ms, /* quoted= */ false)));
         return new FailureSummary.Operation(
                 entry.key(),
                 failed.node().name().value(),

@@ -211,7 +211,11 @@ public final class Observation {
     public synchronized Duration timeout(String resourceName, Task task) {
         return situation.inventory().resource(resourceName).orElse(null) instanceof Primitive it
                 ? OperationOptions.of(
-                                situation.inventory(), it, task, Interval.ONCE, /* node= */ Optional.empty())
+                                situation.inventory(),
+                                it,
+                                task,
+                                Interval.ONCE,
+                                /* node= */ Optional.empty())
                         .timeout()
                 : Duration.ZERO;
     }

@@ -30,6 +30,7 @@ final class ResourceObserver {
 
     private final Situation situation;
     private final Pending pending;
+
     /// The probes that have found the agent or its configuration missing.
     private final List<FailedOperation> notInstalled;
 

@@ -89,7 +89,11 @@ public record RunningMigration(
                 Stream.of(Task.MIGRATE_TO, Task.MIGRATE_FROM)
                         .map(task ->
                                 OperationOptions.of(
-                                        inventory, vm, task, Interval.ONCE, /* node= */ Optional.empty()))
+                                        inventory,
+                                        vm,
+                                        task,
+                                        Interval.ONCE,
+                                        /* node= */ Optional.empty()))
                         .anyMatch(it -> !MigrationOptions.leavesFailureToPolicy(it));
         if (hasOnFail) return Optional.of(Obstacle.ON_FAIL);
         if (!situation.of(vm).managed() || situation.of(vm).failed())

@@ -30,7 +30,8 @@ public final class ActionDetails implements PlanDraft.Details {
             Resource resource, TaskName task, Interval interval, String key) {
         // All actions of a notification, also its confirmations, use the options of `notify`.
         TaskName configuredAs = key.contains("_notify_") ? Task.NOTIFY : task;
-        return OperationOptions.of(inventory, resource, configuredAs, interval, /* node= */ Optional.empty())
+        return OperationOptions.of(
+                        inventory, resource, configuredAs, interval, /* node= */ Optional.empty())
                 .meta();
     }
 

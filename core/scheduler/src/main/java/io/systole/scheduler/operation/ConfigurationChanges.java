@@ -75,7 +75,12 @@ public final class ConfigurationChanges {
                     draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
             case Difference.CleanUp(var resource, var node) -> cleanUp(resource, node);
             case Difference.RestartNeeded(var resource, var task, var interval) ->
-                    draft.obtain(resource, task, interval, /* node= */ Optional.empty(), Necessity.REQUIRED)
+                    draft.obtain(
+                                    resource,
+                                    task,
+                                    interval,
+                                    /* node= */ Optional.empty(),
+                                    Necessity.REQUIRED)
                             .setReason(ActionReason.Own.DEFINITION_CHANGED);
             case Difference.CheckNeeded(var resource, var node, int checkNumber) -> {
                 // A resource without a node is stopped anyway.

@@ -192,7 +192,11 @@ final class PrimitiveOperations {
         if (role.above(nextRole) || isBlocked()) return;
         for (var change : RoleStep.from(Role.STOPPED, role)) {
             boolean required = stopNeeded || (change.leadsTo() == Role.PROMOTED && promoteNeeded());
-            step(change.step(), assigned, required ? Necessity.REQUIRED : Necessity.OPTIONAL, /* restarting= */ true);
+            step(
+                    change.step(),
+                    assigned,
+                    required ? Necessity.REQUIRED : Necessity.OPTIONAL,
+                    /* restarting= */ true);
         }
     }
 
@@ -289,6 +293,10 @@ final class PrimitiveOperations {
         if (condition.online() || condition.unclean() || node.isGuest()) return;
         if (!planning.assignment().isManaged(stop.resource().orElseThrow())) return;
         planning.markLost(
-                List.of(new FencingWanted(node, FencingReason.OfNode.STOP_IMPOSSIBLE, /* considerPriorityDelay= */ false)));
+                List.of(
+                        new FencingWanted(
+                                node,
+                                FencingReason.OfNode.STOP_IMPOSSIBLE,
+                                /* considerPriorityDelay= */ false)));
     }
 }

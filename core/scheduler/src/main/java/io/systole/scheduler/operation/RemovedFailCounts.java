@@ -27,7 +27,8 @@ public final class RemovedFailCounts {
                 if (!assignment.of(node).online() || situation.ownFailCount(primitive, node) == 0)
                     continue;
                 Action clear =
-                        RecoveryActions.clearFailures(planning, primitive, node, /* afterFencingOf= */ Optional.empty());
+                        RecoveryActions.clearFailures(
+                                planning, primitive, node, /* afterFencingOf= */ Optional.empty());
                 planning.draft().order(side(clear), side(primitive, Task.STOP), OrderFlag.PLAIN);
             }
         }

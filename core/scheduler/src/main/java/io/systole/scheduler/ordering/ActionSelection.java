@@ -135,7 +135,8 @@ public final class ActionSelection {
                     || condition.maintenance() == condition.contact().recordedMaintenance())
                 continue;
             Action maintenance =
-                    draft.clusterAction(Task.MAINTENANCE_NODES.toString(), /* node= */ Optional.empty());
+                    draft.clusterAction(
+                            Task.MAINTENANCE_NODES.toString(), /* node= */ Optional.empty());
             maintenance.setPseudo(true);
             maintenance.show();
             return;

@@ -356,7 +356,8 @@ final class OrderFlagRules {
             return new Change(related, related);
         }
 
-        private Optional<Action> findAction(Resource resource, TaskName task, Optional<Node> where) {
+        private Optional<Action> findAction(
+                Resource resource, TaskName task, Optional<Node> where) {
             return where.isPresent() && resource instanceof Primitive
                     ? draft.newest(resource, task, where.get())
                     : draft.newest(resource, task);

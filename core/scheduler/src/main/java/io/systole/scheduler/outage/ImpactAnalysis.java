@@ -34,8 +34,10 @@ public final class ImpactAnalysis {
     private final PlanEffects effects;
     private final List<Interruption> interruptions = new ArrayList<>();
     private final ConstraintIndex constraintIndex;
+
     /// Finds the causes that lie in a resource itself, such as a failure or a request.
     private final DirectCauses directCauses;
+
     /// Traces an interruption along the constraints to its *root*, the resource in which it begins.
     private final OutageCauses possibleCauses;
 

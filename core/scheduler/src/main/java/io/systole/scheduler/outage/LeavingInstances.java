@@ -27,7 +27,9 @@ record LeavingInstances(Situation situation, Assignment assignment, PlanEffects 
             if (leaves(interruption)) candidates.put(interruption.resource(), interruption);
         // A candidate that causes an outage is removed. Its own stop is then an outage, too, which
         // may remove further candidates. So repeat until nothing changes.
-        while (candidates.keySet().removeAll(causingOtherInterruptions(candidates, interruptions))) {}
+        while (candidates
+                .keySet()
+                .removeAll(causingOtherInterruptions(candidates, interruptions))) {}
         return new LinkedHashSet<>(candidates.keySet());
     }
 

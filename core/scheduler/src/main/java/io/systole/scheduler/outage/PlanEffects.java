@@ -28,8 +28,10 @@ final class PlanEffects {
     final Situation situation;
     final Assignment assignment;
     final ActionPlan plan;
+
     /// By resource, its actions that get into the transition.
     private final Map<Primitive, List<PlannedAction>> chosen = new HashMap<>();
+
     private final Set<Node> fenced = new LinkedHashSet<>();
 
     PlanEffects(Situation situation, Assignment assignment, ActionPlan plan) {

@@ -61,7 +61,8 @@ public record PlanFaults(
 
     /// Returns these faults without `stranded`, for a comparison in which a shutdown may be delayed.
     PlanFaults withoutStranded() {
-        return new PlanFaults(breaches, /* stranded= */ 0, undrained, overfilled, misplaced, conflicts, stuck);
+        return new PlanFaults(
+                breaches, /* stranded= */ 0, undrained, overfilled, misplaced, conflicts, stuck);
     }
 
     /// Counts the resources that run on the selected nodes, and that the plan does not stop there.

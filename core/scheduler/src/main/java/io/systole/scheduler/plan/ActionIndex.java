@@ -19,6 +19,7 @@ final class ActionIndex {
         private final long intervalMillis;
         private final List<Action> all = new ArrayList<>(2);
         private final Map<Node, List<Action>> byNode = new HashMap<>(4);
+
         /// How many of the actions have no node yet.
         private int withoutNode;
 

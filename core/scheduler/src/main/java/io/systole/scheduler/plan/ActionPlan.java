@@ -23,14 +23,18 @@ import java.util.stream.Stream;
 public final class ActionPlan {
     private final List<PlannedAction> actions;
     private final List<PlannedAction> chosen;
+
     /// The actions of each resource, by resource index.
     private final List<List<PlannedAction>> byResource;
+
     /// The orders that lead to each action, at the index `id - 1`.
     private final List<List<PlannedInput>> inputs;
+
     private final Map<PlannedAction, PlannedAction> culprits;
     private final List<MoveKind> moves;
     private final Set<Resource> reloading;
     private final Set<Primitive> withheld;
+
     /// The actions that [#without] has taken out of the transition.
     private final Set<PlannedAction> excluded;
 
@@ -185,7 +189,9 @@ public final class ActionPlan {
             var more = new ArrayList<>(inputs(then));
             more.removeIf(it -> firsts.contains(it.action()));
             for (PlannedAction first : firsts)
-                more.add(new PlannedInput(first, OrderFlags.of(OrderFlag.PLAIN), /* isTaken= */ true));
+                more.add(
+                        new PlannedInput(
+                                first, OrderFlags.of(OrderFlag.PLAIN), /* isTaken= */ true));
             more.sort(Comparator.comparingInt(it -> it.action().id()));
             all.set(then.id() - 1, List.copyOf(more));
         }

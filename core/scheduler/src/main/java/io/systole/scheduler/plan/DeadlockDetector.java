@@ -46,7 +46,8 @@ public final class DeadlockDetector {
         return afterSimulation(plan, /* impossible= */ Set.of()).deadlocks();
     }
 
-    private static DeadlockDetector afterSimulation(ActionPlan plan, Set<PlannedAction> impossible) {
+    private static DeadlockDetector afterSimulation(
+            ActionPlan plan, Set<PlannedAction> impossible) {
         var detector = new DeadlockDetector(plan, impossible);
         detector.finish(plan.chosen());
         return detector;

@@ -41,8 +41,10 @@ public final class PlanDraft {
     private final Details details;
     private final Readiness readiness;
     private final List<Action> actions = new ArrayList<>();
+
     /// The actions of each resource, by the index of the resource.
     private final List<ActionIndex> indexes = new ArrayList<>();
+
     private final Map<String, Action> clusterActions = new LinkedHashMap<>();
     private final List<ActionOrder> orders = new ArrayList<>();
     private final List<MoveKind> moves = new ArrayList<>();
@@ -220,7 +222,15 @@ public final class PlanDraft {
             if (necessity == Necessity.REQUIRED) known.get().require();
             return known.get();
         }
-        var action = new Action(revision, actions.size() + 1, key, task, /* intervalMillis= */ 0, collective, /* node= */ null);
+        var action =
+                new Action(
+                        revision,
+                        actions.size() + 1,
+                        key,
+                        task,
+                        /* intervalMillis= */ 0,
+                        collective,
+                        /* node= */ null);
         details.metaOf(collective, task, Interval.ONCE, key).forEach(action::setMeta);
         if (necessity == Necessity.REQUIRED) action.require();
         action.setPseudo(true);
@@ -237,7 +247,15 @@ public final class PlanDraft {
             updateNecessity(known.get(), resource, necessity);
             return known.get();
         }
-        var action = new Action(revision, actions.size() + 1, key, task, /* intervalMillis= */ 0, resource, node);
+        var action =
+                new Action(
+                        revision,
+                        actions.size() + 1,
+                        key,
+                        task,
+                        /* intervalMillis= */ 0,
+                        resource,
+                        node);
         details.metaOf(resource, task, Interval.ONCE, key).forEach(action::setMeta);
         register(action);
         actionIndex(resource).addNamed(action);
@@ -257,7 +275,14 @@ public final class PlanDraft {
         var known = clusterActions.get(key);
         if (known != null) return known;
         var action =
-                new Action(revision, actions.size() + 1, key, task, /* intervalMillis= */ 0, /* resource= */ null, node.orElse(null));
+                new Action(
+                        revision,
+                        actions.size() + 1,
+                        key,
+                        task,
+                        /* intervalMillis= */ 0,
+                        /* resource= */ null,
+                        node.orElse(null));
         register(action);
         clusterActions.put(key, action);
         return action;

@@ -71,7 +71,8 @@ public record EvacuationLoops(
                     stopsElsewhere
                             && isStopOnFencedNode(fence, earlier.other())
                             && hasFailed(earlier.other());
-            boolean cloneWaitsForFencing = earlier.other() == fence && precedesInstanceStops(action);
+            boolean cloneWaitsForFencing =
+                    earlier.other() == fence && precedesInstanceStops(action);
             if (waitsForFailedStop || cloneWaitsForFencing) earlier.disable();
             else dontWaitForFailed(earlier.other(), fence, seen);
         }

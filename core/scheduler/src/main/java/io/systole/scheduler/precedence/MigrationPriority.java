@@ -119,7 +119,8 @@ public final class MigrationPriority {
     /// Actions in a cycle get no length.
     private void measureChains() {
         var ends = new ArrayDeque<Action>();
-        for (Action action : chosen) if (unmeasuredFollowers.getOrDefault(action, 0) == 0) ends.add(action);
+        for (Action action : chosen)
+            if (unmeasuredFollowers.getOrDefault(action, 0) == 0) ends.add(action);
         while (!ends.isEmpty()) {
             Action end = ends.remove();
             int length = chainLengths.getOrDefault(end, 0) + weight(end);

@@ -44,7 +44,8 @@ final class NodeKindLimits {
     /// Bans the resource from all remote and guest nodes. One without a connection can't be reached, and so needs no ban.
     private static void banRemoteNodes(NodeScores table) {
         for (Node node : table.nodes())
-            if (node.connection().isPresent()) table.ban(node, Cause.NOT_FOR_REMOTE_NODES, /* detail= */ "");
+            if (node.connection().isPresent())
+                table.ban(node, Cause.NOT_FOR_REMOTE_NODES, /* detail= */ "");
     }
 
     private static void keepOn(Node only, NodeScores table) {

@@ -17,6 +17,7 @@ final class ScoreTableBuilder {
     private final Situation situation;
     private final Constraints constraints;
     private final List<NodeScores> tables;
+
     /// By resource index: the resource may be probed, and may run, only on nodes that a location names. That always holds
     /// for the instances inside a bundle.
     private final BitSet exclusive = new BitSet();

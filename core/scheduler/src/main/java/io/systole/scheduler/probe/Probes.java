@@ -48,9 +48,11 @@ public final class Probes {
     private final Situation situation;
     private final Assignment assignment;
     private final ProbeScope scope;
+
     /// With `excludedNodes`, what this stage reports in its [DiscoveryLimits]: the clones that were considered for probes,
     /// and the nodes that a clone's exclusive discovery rules out.
     private final Set<Clone> probedClones = new LinkedHashSet<>();
+
     private final Map<Clone, List<Node>> excludedNodes = new LinkedHashMap<>();
 
     private Probes(Planning planning) {

@@ -28,6 +28,7 @@ public final class PostponedMigrations {
     private final ImpactAnalysis analysis;
     private final Situation situation;
     private final UrgentActions urgent;
+
     /// The VMs whose planned migration is voluntary.
     private final List<Primitive> migrating;
 
@@ -45,7 +46,9 @@ public final class PostponedMigrations {
         // Work may never end if it fails in each transition, as a fencing can. A requested move
         // gives way to such work only within MAX_WAIT of the last migration.
         Optional<UrgentWork> workForRequests =
-                wasMigratingLately() ? anyWork : urgent.first(/* except= */ urgent.possiblyEndless());
+                wasMigratingLately()
+                        ? anyWork
+                        : urgent.first(/* except= */ urgent.possiblyEndless());
         Function<Primitive, Optional<UrgentWork>> work =
                 vm -> isRequested(vm) ? workForRequests : anyWork;
         Set<PlannedAction> needed = urgent.withInputs();

@@ -72,7 +72,8 @@ public final class UrgentActions {
                                                 .isPresent());
         for (PlannedAction action : recoveries) {
             Primitive resource = action.primitive().orElseThrow();
-            if (chosen.contains(action) || (isAnyMigrationHalfDone && situation.of(resource).failed()))
+            if (chosen.contains(action)
+                    || (isAnyMigrationHalfDone && situation.of(resource).failed()))
                 works.put(action, new UrgentWork.Recovery(resource.baseId()));
         }
     }

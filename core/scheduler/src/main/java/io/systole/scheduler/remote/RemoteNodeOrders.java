@@ -54,7 +54,9 @@ public final class RemoteNodeOrders {
                     && RemoteState.of(node, situation, assignment) == RemoteState.FAILED) {
                 lost.add(
                         new RecoveryNeed.FencingWanted(
-                                node, FencingReason.OfNode.CONNECTION_HAS_NO_HOST, /* considerPriorityDelay= */ false));
+                                node,
+                                FencingReason.OfNode.CONNECTION_HAS_NO_HOST,
+                                /* considerPriorityDelay= */ false));
             }
         }
         planning.markLost(lost);
@@ -70,7 +72,9 @@ public final class RemoteNodeOrders {
     }
 
     private void requestFencing(Node node, FencingReason reason) {
-        demands.putIfAbsent(node, new RecoveryNeed.FencingWanted(node, reason, /* considerPriorityDelay= */ false));
+        demands.putIfAbsent(
+                node,
+                new RecoveryNeed.FencingWanted(node, reason, /* considerPriorityDelay= */ false));
     }
 
     private void order(Action action) {
@@ -181,7 +185,8 @@ public final class RemoteNodeOrders {
 
     /// Orders a stop or migration: before the connection ends if that still works, otherwise after it has been opened
     /// again.
-    private void orderStopOrMigration(Action action, Node node, Primitive connection, RemoteState state) {
+    private void orderStopOrMigration(
+            Action action, Node node, Primitive connection, RemoteState state) {
         switch (state) {
             case ALIVE, STOPPED -> leavingBeforeConnectionEnds(action, connection);
             case RECONNECTING -> afterConnection(action, connection);

@@ -55,7 +55,8 @@ public record NodeCondition(
             boolean recordedMaintenance,
             boolean probesAllowed) {
         private Contact toBeReset() {
-            return new Contact(seen, fenced, /* needsReset= */ true, recordedMaintenance, probesAllowed);
+            return new Contact(
+                    seen, fenced, /* needsReset= */ true, recordedMaintenance, probesAllowed);
         }
     }
 
@@ -122,7 +123,11 @@ public record NodeCondition(
     }
 
     public NodeCondition toBeFenced(FencingDemand demand) {
-        return with(State.of(online(), /* unclean= */ true), shuttingDown, contact, Optional.of(demand));
+        return with(
+                State.of(online(), /* unclean= */ true),
+                shuttingDown,
+                contact,
+                Optional.of(demand));
     }
 
     public NodeCondition toBeReset() {
@@ -132,7 +137,11 @@ public record NodeCondition(
     /// Returns the condition of a remote node whose connection is planned to be up: it is online. If it was unclean only
     /// because it was never seen, it is now clean.
     public NodeCondition toBeConnected() {
-        return with(State.of(/* online= */ true, unclean() && contact.seen()), shuttingDown, contact, fencing);
+        return with(
+                State.of(/* online= */ true, unclean() && contact.seen()),
+                shuttingDown,
+                contact,
+                fencing);
     }
 
     /// Returns the condition of a remote node whose connection is planned to stop: it counts as shutting down.
@@ -141,8 +150,18 @@ public record NodeCondition(
     }
 
     private NodeCondition with(
-            State next, boolean isShuttingDown, Contact newContact, Optional<FencingDemand> demand) {
+            State next,
+            boolean isShuttingDown,
+            Contact newContact,
+            Optional<FencingDemand> demand) {
         return new NodeCondition(
-                next, standbyKind, maintenance, isShuttingDown, newContact, recordScore, priority, demand);
+                next,
+                standbyKind,
+                maintenance,
+                isShuttingDown,
+                newContact,
+                recordScore,
+                priority,
+                demand);
     }
 }

@@ -152,7 +152,8 @@ public final class OperationDigests {
     public List<String> expected(Primitive resource, Node node, HistoryEntry entry) {
         var now =
                 new Calculated(
-                        calculateCached(resource, node, entry, /* address= */ Optional.empty()).content,
+                        calculateCached(resource, node, entry, /* address= */ Optional.empty())
+                                .content,
                         Optional.of(entry));
         return Stream.of(now.full(), now.restart.orElse(now.full()), now.secure())
                 .flatMap(it -> Stream.of(it.current(), it.old()))
@@ -166,7 +167,12 @@ public final class OperationDigests {
                 key,
                 _ ->
                         new Calculated(
-                                new Content(resource, node, task, Interval.ONCE, /* address= */ Optional.empty()),
+                                new Content(
+                                        resource,
+                                        node,
+                                        task,
+                                        Interval.ONCE,
+                                        /* address= */ Optional.empty()),
                                 /* entry= */ Optional.empty()));
     }
 

@@ -183,7 +183,13 @@ public final class UncertainVmFinder {
                                         .orElse("")
                         : "wait until `xl list` on %1$s has shown the guest as suspended (---ss-) for a minute, then finish the migration by hand: `xl destroy DOMAIN` on %1$s, `xl unpause DOMAIN` on %2$s, and a restart of libvirt on both"
                                 .formatted(source, target);
-        return uncertainVm(source, fact, /* cause= */ Optional.empty(), remedy, /* firstStep= */ remedy, endsByItself);
+        return uncertainVm(
+                source,
+                fact,
+                /* cause= */ Optional.empty(),
+                remedy,
+                /* firstStep= */ remedy,
+                endsByItself);
     }
 
     /// Describes a VM of which a migration may be running that no history shows.
@@ -191,7 +197,13 @@ public final class UncertainVmFinder {
         String remedy =
                 "wait for its probe on %s, which follows a running migration"
                         .formatted(state.host());
-        return uncertainVm(state.host(), state.describe(), /* cause= */ Optional.empty(), remedy, /* firstStep= */ remedy, /* endsByItself= */ true);
+        return uncertainVm(
+                state.host(),
+                state.describe(),
+                /* cause= */ Optional.empty(),
+                remedy,
+                /* firstStep= */ remedy,
+                /* endsByItself= */ true);
     }
 
     /// Describes a VM that keeps running although its agent can't confirm its changed parameters.

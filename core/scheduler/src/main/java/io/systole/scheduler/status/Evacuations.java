@@ -32,7 +32,8 @@ record Evacuations(SituationBuilder builder) {
         // Under SBD without a disk, the watchdog resets the node within seconds.
         if (builder.inventoryBuilder.options().sbd() == Sbd.WATCHDOG_ONLY)
             return new FencingDemand(
-                    new FencingReason.FailedUnderWatchdog(reason.resource()), /* considerPriorityDelay= */ false);
+                    new FencingReason.FailedUnderWatchdog(reason.resource()),
+                    /* considerPriorityDelay= */ false);
         Instant now = builder.inventoryBuilder.now();
         Instant until = evacuationStart(node.node, failedAt).orElse(now).plus(limit);
         if (!now.isBefore(until)) return fencedAtOnce;

@@ -89,7 +89,8 @@ final class FailureExpiry {
             builder.deferredFailures.add(new DeferredFailure(resource, node, entry));
             return false;
         }
-        return switch (digests.compare(resource, node, entry, /* rescheduled= */ false, /* address= */ Optional.empty())) {
+        return switch (digests.compare(
+                resource, node, entry, /* rescheduled= */ false, /* address= */ Optional.empty())) {
             case DIFFERS, RESTART -> true;
             case SAME, UNKNOWN -> false;
         };

@@ -163,7 +163,10 @@ final class HistoryReader {
         context.counts().discount(unconfirmed);
         if (unconfirmed.isOpen())
             builder.recordFailure(
-                    unconfirmed.resource(), node, unconfirmed.failures().getLast(), /* masked= */ false);
+                    unconfirmed.resource(),
+                    node,
+                    unconfirmed.failures().getLast(),
+                    /* masked= */ false);
         var counted = new ArrayList<>(entries);
         counted.removeAll(unconfirmed.failures());
         if (!unconfirmed.needsSteps()) return counted;

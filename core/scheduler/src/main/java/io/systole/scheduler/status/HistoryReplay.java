@@ -38,6 +38,7 @@ final class HistoryReplay {
 
     /// The most severe `on-fail` of the failures that still count.
     private OnFail strategy = OnFail.IGNORE;
+
     private @Nullable HistoryEntry lastFailure;
 
     HistoryReplay(

@@ -25,6 +25,7 @@ import java.util.function.Function;
 final class HistoryResolver {
     private final SituationBuilder builder;
     private final MigrationEndpointFinder endpoints;
+
     /// The instances that a history calls by another name than their id, by that name.
     private final Map<String, List<Primitive>> byHistoryId = new HashMap<>();
 

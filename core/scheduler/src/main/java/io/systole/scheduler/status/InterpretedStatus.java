@@ -47,8 +47,10 @@ public final class InterpretedStatus implements Situation {
     private final List<OperationHistory> histories;
     private final List<List<OperationHistory>> historiesByResource = new ArrayList<>();
     private final Map<String, TicketState> tickets;
+
     /// Each resource's position in a top-down walk of the resource tree.
     private final Map<Resource, Integer> positions;
+
     /// Caches the primitives that each name in the histories may stand for.
     private final Map<String, List<Primitive>> knownAs = new HashMap<>();
 

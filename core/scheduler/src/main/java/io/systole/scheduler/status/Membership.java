@@ -137,7 +137,8 @@ record Membership(
 
     /// Returns the assessment of a node that needs no fencing, and is not joining.
     private Assessment clean(boolean isOnline) {
-        return new Assessment(isOnline, /* pending= */ false, Optional.empty(), OptionalLong.empty());
+        return new Assessment(
+                isOnline, /* pending= */ false, Optional.empty(), OptionalLong.empty());
     }
 
     private Assessment pending(OptionalLong recheckAt) {
@@ -145,7 +146,11 @@ record Membership(
     }
 
     private Assessment fence(FencingReason reason) {
-        return new Assessment(member > 0, /* pending= */ false, demand(reason, /* considerPriorityDelay= */ false), OptionalLong.empty());
+        return new Assessment(
+                member > 0,
+                /* pending= */ false,
+                demand(reason, /* considerPriorityDelay= */ false),
+                OptionalLong.empty());
     }
 
     private static Optional<NodeCondition.FencingDemand> demand(

@@ -143,7 +143,8 @@ final class MigrationReader {
         boolean mayBeOnSource =
                 !status.isUnknownOn(source, name())
                         && !hasNewerState(source, departure, Optional.of(arrival));
-        if (mayBeOnSource) online(source).ifPresent(it -> recorder.add(resource, it, /* failed= */ true));
+        if (mayBeOnSource)
+            online(source).ifPresent(it -> recorder.add(resource, it, /* failed= */ true));
     }
 
     private Optional<HistoryEntry> arrival(HistoryEntry departure, MigrationRoute route) {

@@ -74,7 +74,11 @@ final class MigrationStates {
     static MigrationStatus waitingOn(Node node, MigrationStatus own) {
         var state = new MigrationState.Uncertain(node, /* toProbe= */ List.of());
         return new MigrationStatus(
-                state, own.leftovers(), /* decidesNode= */ true, own.failedTargets(), own.uncheckedOn());
+                state,
+                own.leftovers(),
+                /* decidesNode= */ true,
+                own.failedTargets(),
+                own.uncheckedOn());
     }
 
     /// Derives the resource's status. Also corrects the resource's [ActivityBuilder], such as where it counts as active.
@@ -92,7 +96,11 @@ final class MigrationStates {
     private MigrationStatus fromHistories(Primitive resource) {
         var activity = builder.of(resource);
         if (!builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
-            return status(activity, recorded(resource, /* failures= */ 0), /* decidesNode= */ false, /* failedTargets= */ List.of());
+            return status(
+                    activity,
+                    recorded(resource, /* failures= */ 0),
+                    /* decidesNode= */ false,
+                    /* failedTargets= */ List.of());
         Optional<MigrationState> doubt = applyEvidence(resource);
         List<AvoidedTarget> failedTargets =
                 resource.isMigratable() && !activity.active.isEmpty()
@@ -116,7 +124,11 @@ final class MigrationStates {
                         && !(doubt.orElse(null) instanceof MigrationState.Unseen);
         if (isManaged && mustStop) doubt.ifPresent(it -> stopOnPossibleNodes(activity, it));
         if (!isManaged || mustStop)
-            return status(activity, recorded(resource, failures), /* decidesNode= */ false, failedTargets);
+            return status(
+                    activity,
+                    recorded(resource, failures),
+                    /* decidesNode= */ false,
+                    failedTargets);
 
         MigrationState state = doubt.or(() -> afterLoss(resource)).orElse(null);
         if (state instanceof MigrationState.Uncertain it)
@@ -128,7 +140,8 @@ final class MigrationStates {
             return status(activity, state, /* decidesNode= */ state.isInDoubt(), failedTargets);
         if (givesWayToShutdown(activity, state, failedTargets)) {
             activity.migratable = false;
-            return status(activity, state, /* decidesNode= */ false, /* failedTargets= */ List.of());
+            return status(
+                    activity, state, /* decidesNode= */ false, /* failedTargets= */ List.of());
         }
         // A migration binds the resource to a node only if that node is online and will not be
         // fenced.
@@ -164,9 +177,11 @@ final class MigrationStates {
         var outcome = evidence.outcome(resource);
         outcome.ifPresent(it -> adopt(activity, it));
         // The doubt ends if a stop of the target's suspect domain takes the place of the probes.
-        var unresolved = outcome.filter(it -> isStillInDoubt(stateOf(it)) && suspectCopy(it).isEmpty());
+        var unresolved =
+                outcome.filter(it -> isStillInDoubt(stateOf(it)) && suspectCopy(it).isEmpty());
         if (resource.isUnique())
-            unresolved.flatMap(MigrationConclusion::likelyNode)
+            unresolved
+                    .flatMap(MigrationConclusion::likelyNode)
                     .ifPresent(node -> assumeActive(resource, node));
         if (resource.options().unmanaged()) {
             // Nothing will finish its migration. Probes show how far that has come.
@@ -246,7 +261,8 @@ final class MigrationStates {
         activity.active.remove(runs.orElse(true) ? lost : remaining);
         return runs.isPresent()
                 ? Optional.empty()
-                : Optional.of(new MigrationState.Uncertain(remaining, /* toProbe= */ List.of(remaining)));
+                : Optional.of(
+                        new MigrationState.Uncertain(remaining, /* toProbe= */ List.of(remaining)));
     }
 
     /// Records the resource as running on a host that has no history of it.
@@ -301,7 +317,9 @@ final class MigrationStates {
         if (copying.isPresent()) return copying.get();
         if (!activity.leftovers.isEmpty())
             return new MigrationState.Arrived(
-                    host, activity.leftovers, /* hasMigrated= */ involves(activity.name(), activity.leftovers));
+                    host,
+                    activity.leftovers,
+                    /* hasMigrated= */ involves(activity.name(), activity.leftovers));
         return failures > 0 && failures >= MigrationOptions.of(resource).attempts()
                 ? new MigrationState.GivenUp(host)
                 : arriving(activity.name())

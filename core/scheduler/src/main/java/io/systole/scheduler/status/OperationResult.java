@@ -36,7 +36,11 @@ record OperationResult(
         int exitCode = masked ? ExitCode.NOT_RUNNING : withoutDegradation(entry.exitCode());
         var result =
                 new OperationResult(
-                        status, exitCode, ObservedState.NOTHING, isDegraded(entry), /* denied= */ false);
+                        status,
+                        exitCode,
+                        ObservedState.NOTHING,
+                        isDegraded(entry),
+                        /* denied= */ false);
         return switch (status) {
             case NO_FENCE_DEVICE, NO_SECRETS -> result.withStatus(ExecutionStatus.HARD_ERROR);
             case DONE, ERROR -> result.evaluated(entry, expired, managed);

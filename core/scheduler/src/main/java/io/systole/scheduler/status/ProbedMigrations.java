@@ -41,8 +41,10 @@ final class ProbedMigrations {
     private final SituationBuilder builder;
     private final OperationHistories status;
     private final UncertainMigrations uncertainMigrations;
+
     /// Caches the results of [#appliesTo].
     private final Map<Primitive, Boolean> applies = new HashMap<>();
+
     private final MigrationEndpointFinder endpoints;
     private final Map<Primitive, List<Node>> failedProbes = new HashMap<>();
 

@@ -35,6 +35,7 @@ final class StatusInterpreter {
     private final MigrationStates states;
     private final DisconnectedGuests guests;
     private final RecoveryRequests requests;
+
     /// The containers of bundles that [FailureHandling] wants stopped. Where they run is known only after all histories.
     private final Deque<Primitive> containersToStop = new ArrayDeque<>();
 

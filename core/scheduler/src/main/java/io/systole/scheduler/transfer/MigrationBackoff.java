@@ -78,7 +78,8 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
                             isOver,
                             /* hasMigratedSince= */ lastSuccess(all) > failedAt,
                             wasRestarted,
-                            /* lastFailure= */ latest.filter(_ -> !wasAborted).map(RecordedMigration::entry),
+                            /* lastFailure= */ latest.filter(_ -> !wasAborted)
+                                    .map(RecordedMigration::entry),
                             /* lastingError= */ RetainedMigrationError.of(
                                     inventoryBuilder.cib().root(),
                                     status,

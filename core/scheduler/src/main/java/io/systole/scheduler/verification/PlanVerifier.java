@@ -43,7 +43,11 @@ public final class PlanVerifier {
         this.recoveries =
                 copies.all().stream()
                         .filter(it -> situation.of(it.resource).failed())
-                        .flatMap(it -> it.down(/* promoted= */ false).or(() -> it.down(/* promoted= */ true)).stream())
+                        .flatMap(it ->
+                                it
+                                        .down(/* promoted= */ false)
+                                        .or(() -> it.down(/* promoted= */ true))
+                                        .stream())
                         .toList();
     }
 
@@ -260,9 +264,11 @@ public final class PlanVerifier {
 
     /// Reports a start from an outdated definition.
     private void verifyDefinitionIsCurrent(Copy copy) {
-        boolean isUnderWay = copy.isUp(/* promoted= */ false) && copy.down(/* promoted= */ false).isEmpty();
+        boolean isUnderWay =
+                copy.isUp(/* promoted= */ false) && copy.down(/* promoted= */ false).isEmpty();
         if (!isUnderWay && situation.of(copy.resource).unfit().startBans().include(copy.node))
-            copy.up(/* promoted= */ false).ifPresent(it -> violations.add(new PlanViolation.Outdated(it)));
+            copy.up(/* promoted= */ false)
+                    .ifPresent(it -> violations.add(new PlanViolation.Outdated(it)));
     }
 
     /// Reports a start while the resource may be active elsewhere. Fence devices and connections do no harm if they run twice,
@@ -276,7 +282,8 @@ public final class PlanVerifier {
                 || resource.isConnection()) return;
         for (Copy other : copies.of(Requirements.idOf(resource))) {
             if (other == copy || other.resource != resource) continue;
-            boolean comesUpToo = other.up(/* promoted= */ false).isPresent() || other.arrival().isPresent();
+            boolean comesUpToo =
+                    other.up(/* promoted= */ false).isPresent() || other.arrival().isPresent();
             if (comesUpToo || (other.isUp(/* promoted= */ false) && !hasEnded(other, start.get())))
                 violations.add(new PlanViolation.ActiveTwice(start.get(), other.node.name()));
         }

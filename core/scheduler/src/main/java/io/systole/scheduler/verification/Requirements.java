@@ -147,7 +147,13 @@ final class Requirements {
             startsAfter.computeIfAbsent(members.get(i), _ -> new LinkedHashSet<>()).addAll(before);
             add(
                     members.get(i),
-                    new Requirement(group.baseId(), Kind.TO_RUN, before, /* minimum= */ 1, /* promoted= */ false, /* whenPromoted= */ false));
+                    new Requirement(
+                            group.baseId(),
+                            Kind.TO_RUN,
+                            before,
+                            /* minimum= */ 1,
+                            /* promoted= */ false,
+                            /* whenPromoted= */ false));
         }
     }
 
@@ -223,7 +229,9 @@ final class Requirements {
                             : members(resource.children().getFirst(), promoted);
             case Bundle bundle ->
                     promoted
-                            ? bundle.inner().map(it -> members(it, /* promoted= */ true)).orElse(List.of())
+                            ? bundle.inner()
+                                    .map(it -> members(it, /* promoted= */ true))
+                                    .orElse(List.of())
                             : List.of(bundle.baseId());
         };
     }

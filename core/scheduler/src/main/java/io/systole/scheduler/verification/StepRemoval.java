@@ -22,11 +22,15 @@ import java.util.function.Function;
 final class StepRemoval {
     private final Situation situation;
     private final TransitionGraph graph;
+
     /// Finds the resource of a step, and the *copies* of a resource: the nodes where it runs or will run.
     private final ResourceCopies copies;
+
     /// By the id of a step, the steps that wait for it.
     private final Map<Integer, List<Step>> waiters = new HashMap<>();
+
     private final Map<Resource, List<Step>> byTopResource = new HashMap<>();
+
     /// The ids of the fencings and recoveries, and of all steps that the recoveries wait for.
     private final BitSet indispensable;
 

@@ -104,7 +104,11 @@ public record Audit(
         var findings = new ArrayList<>(workers.all(Stage.REMEDIES, searches));
         cases.stream().skip(MAX_ADVISED_FINDINGS).forEach(it -> findings.add(it.finding()));
         return new Audit(
-                policy, trials, findings, events.hosts(policy, /* inService= */ false), events.down(policy));
+                policy,
+                trials,
+                findings,
+                events.hosts(policy, /* inService= */ false),
+                events.down(policy));
     }
 
     /// Returns the impact of each event on this host, under both policies.
@@ -282,7 +286,10 @@ public record Audit(
                                             : Optional.empty())
                             .map(fix -> {
                                 if (fix.goal() instanceof Goal.All)
-                                    return new Tried(fix, /* avoided= */ goals.size(), /* of= */ goals.size());
+                                    return new Tried(
+                                            fix,
+                                            /* avoided= */ goals.size(),
+                                            /* of= */ goals.size());
                                 var plan = fix.appliedTo(schedule.input()).schedule().explanation();
                                 return new Tried(
                                         fix,

@@ -164,7 +164,13 @@ final class EventSimulator {
                         loss.unpromoted());
             }
             case RETURNED ->
-                    impactOf(host, event, plan, plan.impact().outages(), /* stays= */ List.of(), /* unpromoted= */ List.of());
+                    impactOf(
+                            host,
+                            event,
+                            plan,
+                            plan.impact().outages(),
+                            /* stays= */ List.of(),
+                            /* unpromoted= */ List.of());
         };
     }
 

@@ -95,7 +95,9 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
                 it.resource(),
                 it.canMigrate(),
                 host,
-                /* to= */ it.after().stream().findFirst().filter(_ -> it.healthy() && !isFencingEnabled),
+                /* to= */ it.after().stream()
+                        .findFirst()
+                        .filter(_ -> it.healthy() && !isFencingEnabled),
                 new Outage.Root(it.resource(), because),
                 InterruptionCause.HOST_LOST,
                 Justification.FORCED,

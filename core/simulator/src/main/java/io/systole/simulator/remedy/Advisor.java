@@ -43,6 +43,7 @@ public final class Advisor {
     private final ConfiguredIds configured;
     private final RemedySimulator simulator;
     private final RemedyFilter filter;
+
     /// The most plans that may be simulated for one goal.
     private final int budget;
 
@@ -61,7 +62,8 @@ public final class Advisor {
         var outcomes = plan.outcomes();
         this.occupied =
                 outcomes.stream().flatMap(it -> it.before().stream()).collect(Collectors.toSet());
-        this.budget = Math.clamp(WORK_PER_GOAL / Math.max(1, outcomes.size()), FEWEST_PLANS, MOST_PLANS);
+        this.budget =
+                Math.clamp(WORK_PER_GOAL / Math.max(1, outcomes.size()), FEWEST_PLANS, MOST_PLANS);
     }
 
     public static Advisor of(Schedule schedule) {
@@ -92,7 +94,9 @@ public final class Advisor {
 
     public AdvisedAnswer<Why> advised(Why why) {
         return new AdvisedAnswer<>(
-                why, goal(why).flatMap(this::fix), afterMaintenance(why).or(() -> quorumAdvice(why)));
+                why,
+                goal(why).flatMap(this::fix),
+                afterMaintenance(why).or(() -> quorumAdvice(why)));
     }
 
     /// Explains why a resource does not run on a node, with a fix. Empty if there is no such resource or node.
@@ -218,7 +222,9 @@ public final class Advisor {
                         .orElse(List.of());
         if (endOfMaintenance.isEmpty() || own.before().isEmpty() || remainingPlans() <= 0)
             return Optional.empty();
-        return preview(endOfMaintenance, it -> it.name().equals(own.name()) && it.before().equals(own.before()))
+        return preview(
+                        endOfMaintenance,
+                        it -> it.name().equals(own.name()) && it.before().equals(own.before()))
                 .map("When the maintenance ends, %s."::formatted);
     }
 

@@ -50,7 +50,10 @@ final class ChangeApplier {
                             it -> it.is("cluster_property_set"),
                             it -> TreeEdit.withoutPair(it, name));
             case Change.ResourceDefault(var name, var value) ->
-                    section(root, "rsc_defaults", it -> withPair(it, "meta_attributes", name, value));
+                    section(
+                            root,
+                            "rsc_defaults",
+                            it -> withPair(it, "meta_attributes", name, value));
             case Change.Option(var name, var value) ->
                     section(
                             root,

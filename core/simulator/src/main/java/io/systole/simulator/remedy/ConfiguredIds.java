@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /// resource.
 final class ConfiguredIds {
     private final Cib cib;
+
     /// The resources with their effective options, as the scheduler sees them.
     private final ConfiguredResources effective;
 

@@ -40,8 +40,10 @@ final class RemedyFinder {
     private final PlacementRemedies placement;
     private final Explanation plan;
     private final Policy policy;
+
     /// What the remedies are to achieve.
     private final Goal goal;
+
     private final Set<NodeName> given;
 
     /// @param given nodes whose drain or loss the query assumes; no remedy may undo that drain or loss
@@ -321,7 +323,8 @@ final class RemedyFinder {
                             goal instanceof Goal.MayRunOn
                                     ? remedies.start(List.of(node), /* isQuorum= */ false)
                                     : RemedyFactory.confirmOff(node));
-            case OFFLINE, JOINING, SHUTTING_DOWN -> remedies.start(List.of(node), /* isQuorum= */ false);
+            case OFFLINE, JOINING, SHUTTING_DOWN ->
+                    remedies.start(List.of(node), /* isQuorum= */ false);
             case STANDBY -> remedies.end("standby", node);
             case MAINTENANCE -> remedies.end("maintenance", node);
             case STANDBY_AFTER_FAILURE -> Stream.empty();

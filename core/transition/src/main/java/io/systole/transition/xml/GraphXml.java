@@ -60,7 +60,11 @@ public final class GraphXml {
         var step = steps.get(input);
         if (step == null)
             throw new IllegalArgumentException(
-                    "synapse " + waiting.id() + " waits for step " + input + ", which is not there");
+                    "synapse "
+                            + waiting.id()
+                            + " waits for step "
+                            + input
+                            + ", which is not there");
         open(3, "trigger");
         beginStep(4, step);
         endEmpty();

@@ -80,7 +80,8 @@ final class QemuDriver extends LibvirtDriver {
             values = statistics(query("domjobinfo", "--domain", domain, "--rawstats"));
         } catch (IOException failure) {
             String cause = String.valueOf(failure.getMessage());
-            if (GUEST_GONE.matcher(cause).find()) return new Hypervisor.Unknown(cause, /* isGuestGone= */ true);
+            if (GUEST_GONE.matcher(cause).find())
+                return new Hypervisor.Unknown(cause, /* isGuestGone= */ true);
             throw failure;
         }
         long total = values.getOrDefault("memory_total", 0L);

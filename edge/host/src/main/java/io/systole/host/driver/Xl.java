@@ -112,7 +112,9 @@ record Xl(HostSystem host) {
                 vms,
                 Optional.of(
                         new HypervisorLoad.Machine(
-                                capacity, new Counter(otherSeconds, otherMemory), /* lacksOwnMemory= */ !isDom0Fixed)));
+                                capacity,
+                                new Counter(otherSeconds, otherMemory),
+                                /* lacksOwnMemory= */ !isDom0Fixed)));
     }
 
     private static long number(String info, String name) throws IOException {

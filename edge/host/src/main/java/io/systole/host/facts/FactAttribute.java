@@ -20,8 +20,10 @@ final class FactAttribute {
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
     private final PacemakerTools tools;
+
     /// The value that this daemon has written last.
     private Optional<String> written = Optional.empty();
+
     private Instant writtenAt = Instant.EPOCH;
 
     FactAttribute(PacemakerTools tools) {

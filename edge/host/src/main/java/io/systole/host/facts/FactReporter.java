@@ -58,6 +58,7 @@ public final class FactReporter {
     /// When the files are checked next. Both schedules poll once after a `request`, and often for a while after an `alert`.
     /// The argument is the interval after an alert.
     private final PollSchedule fileSchedule = new PollSchedule(Duration.ofSeconds(2));
+
     private final PollSchedule domainSchedule = new PollSchedule(Duration.ZERO);
     private Element lastCib = Element.of("cib");
 
@@ -66,6 +67,7 @@ public final class FactReporter {
 
     /// The names of the running and paused domains, by the last poll.
     private Set<String> domains = Set.of();
+
     private List<HostFact> logged = List.of();
     private boolean hasCheckedFiles;
     private boolean publishesDefects;

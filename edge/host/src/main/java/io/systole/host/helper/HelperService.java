@@ -79,6 +79,7 @@ public final class HelperService implements RootHelper {
     /// The cached configuration. `token` is the hash that `systoled` gave for it, and `confirmed` is when a request last
     /// brought a token.
     private @Nullable ConfiguredVms configured;
+
     private String token = "";
     private Instant confirmed = Instant.EPOCH;
 
@@ -202,7 +203,8 @@ public final class HelperService implements RootHelper {
     /// Returns the cluster's configuration, and reads it again if the cached one may be outdated.
     ///
     /// @param requestToken the caller's hash of the configuration (`ConfigurationToken`), if the request has one
-    private synchronized ConfiguredVms refreshConfiguration(Optional<String> requestToken) throws ToolException {
+    private synchronized ConfiguredVms refreshConfiguration(Optional<String> requestToken)
+            throws ToolException {
         Instant now = Instant.now();
         boolean isValid =
                 requestToken

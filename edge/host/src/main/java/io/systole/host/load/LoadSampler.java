@@ -19,6 +19,7 @@ final class LoadSampler {
     private static final Pattern MEMORY = Pattern.compile("(?m)^(\\w+): +(\\d+) kB$");
 
     private final Path proc;
+
     /// The processor times of all processes at the previous sample.
     private ProcessTimes processes = ProcessTimes.NONE;
 

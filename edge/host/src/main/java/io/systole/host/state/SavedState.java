@@ -141,12 +141,18 @@ final class SavedState implements Closeable {
     /// Returns the format of the copy. That of a TPM is in the manifest; UEFI variables in qcow2 begin with the bytes
     /// `QFI`.
     private StateFormat format(StateFile file) throws IOException {
-        if (file.isTpm()) return new StateFormat(manifest.getOrDefault("tpm.format", ""), /* firmware= */ "", /* template= */ "");
+        if (file.isTpm())
+            return new StateFormat(
+                    manifest.getOrDefault("tpm.format", ""),
+                    /* firmware= */ "",
+                    /* template= */ "");
         byte[] magic = directory.head(file.name(), 3);
         boolean isQcow2 =
                 magic.length == 3 && magic[0] == 'Q' && magic[1] == 'F' && magic[2] == 'I';
         return new StateFormat(
-                isQcow2 ? "qcow2" : "raw", manifest.getOrDefault("nvram.firmware", ""), /* template= */ "");
+                isQcow2 ? "qcow2" : "raw",
+                manifest.getOrDefault("nvram.firmware", ""),
+                /* template= */ "");
     }
 
     /// Returns whether the domain's firmware may accept the saved variables. Another firmware than the one that wrote them

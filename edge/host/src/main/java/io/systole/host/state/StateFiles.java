@@ -93,7 +93,8 @@ final class StateFiles {
     /// as `NAME.unsaved`, because it may also hold the state from before a crash.
     private static void restore(StateFile file, SavedState saved) throws IOException {
         GuardedDirectory storage = saved.directory();
-        try (var host = GuardedDirectory.walkTo(file.localDirectory(), /* creates= */ true).orElseThrow()) {
+        try (var host =
+                GuardedDirectory.walkTo(file.localDirectory(), /* creates= */ true).orElseThrow()) {
             Optional<PosixFileAttributes> local = host.file(file.localName());
             if (local.isPresent() && isSame(file, host, storage)) return;
             if (local.isPresent() && isNewer(local.get(), storage.file(file.name())))
@@ -114,7 +115,8 @@ final class StateFiles {
     /// Removes a local file whose state an operator has reset, so that libvirt makes a new one. The file is kept as
     /// `NAME.unsaved`.
     private static void discard(StateFile file, SavedState saved) throws IOException {
-        Optional<GuardedDirectory> opened = GuardedDirectory.walkTo(file.localDirectory(), /* creates= */ false);
+        Optional<GuardedDirectory> opened =
+                GuardedDirectory.walkTo(file.localDirectory(), /* creates= */ false);
         if (opened.isEmpty()) return;
         try (GuardedDirectory host = opened.get()) {
             if (host.file(file.localName()).isEmpty()) return;

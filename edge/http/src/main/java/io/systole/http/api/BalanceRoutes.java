@@ -41,7 +41,11 @@ final class BalanceRoutes {
         return executor.cached(
                 cluster.document(),
                 "balance " + loads,
-                () -> BalancePlan.of(ClusterView.of(cluster), BalancePlan.MOST_MOVES, /* moved= */ Set.of()));
+                () ->
+                        BalancePlan.of(
+                                ClusterView.of(cluster),
+                                BalancePlan.MOST_MOVES,
+                                /* moved= */ Set.of()));
     }
 
     /// Submits the first move of a new plan. If there is none, the refusal has the text of the plan.
@@ -49,7 +53,11 @@ final class BalanceRoutes {
             ApiRequest call, ClusterFeed feed, RequestSubmitter submitter, QueryExecutor executor)
             throws InterruptedException {
         BalancePlan plan =
-                executor.work(() -> BalancePlan.of(ClusterView.of(feed.present()), /* mostMoves= */ 1, /* moved= */ Set.of()));
+                executor.work(() ->
+                        BalancePlan.of(
+                                ClusterView.of(feed.present()),
+                                /* mostMoves= */ 1,
+                                /* moved= */ Set.of()));
         BalanceMove move =
                 plan.moves().stream()
                         .findFirst()

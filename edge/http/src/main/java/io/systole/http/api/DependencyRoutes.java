@@ -80,7 +80,9 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
     private ApiResponse add(ApiRequest call, NewDependency it) throws InterruptedException {
         var variant = it.startOnly() ? Depend.Variant.START_ONLY : Depend.Variant.FULL;
         return submitRequest(
-                call, dependency(/* status= */ 422, document(), it.vm(), it.on(), variant), it.acceptOutages());
+                call,
+                dependency(/* status= */ 422, document(), it.vm(), it.on(), variant),
+                it.acceptOutages());
     }
 
     private ApiResponse removeDependency(ApiRequest call) throws InterruptedException {
@@ -98,13 +100,17 @@ record DependencyRoutes(ClusterFeed feed, RequestSubmitter changes) {
     private ApiResponse separate(ApiRequest call, NewSeparation it) throws InterruptedException {
         var variant = it.always() ? Separate.Variant.ALWAYS : Separate.Variant.IF_POSSIBLE;
         return submitRequest(
-                call, separation(/* status= */ 422, document(), it.vms(), variant), it.acceptOutages());
+                call,
+                separation(/* status= */ 422, document(), it.vms(), variant),
+                it.acceptOutages());
     }
 
     private ApiResponse removeSeparation(ApiRequest call) throws InterruptedException {
         List<String> vms = List.of(call.pathParameter("vms").split(",", -1));
         return submitRequest(
-                call, separation(/* status= */ 404, document(), vms, Separate.Variant.NONE), call.isSet(ACCEPT));
+                call,
+                separation(/* status= */ 404, document(), vms, Separate.Variant.NONE),
+                call.isSet(ACCEPT));
     }
 
     private Element document() {

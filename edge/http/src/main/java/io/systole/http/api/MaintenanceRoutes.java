@@ -35,7 +35,8 @@ record MaintenanceRoutes(
 
     /// The options of a run that begins or resumes here: no reboots, no work command, and no `systole` command that drives
     /// it.
-    private static final RunOptions NO_OPTIONS = new RunOptions(/* reboots= */ false, /* hasWork= */ false, /* hasCommand= */ false);
+    private static final RunOptions NO_OPTIONS =
+            new RunOptions(/* reboots= */ false, /* hasWork= */ false, /* hasCommand= */ false);
 
     /// The body of `POST /v1/maintenance`.
     ///

@@ -87,12 +87,7 @@ public final class QueryExecutor implements AutoCloseable {
         String keyWithRole = VIEWER.isBound() + key;
         @SuppressWarnings("unchecked") // Each key has answers of one type.
         Data<A> data =
-                (Data<A>)
-                        await(
-                                findOrSubmit(
-                                        about,
-                                        keyWithRole,
-                                        () -> Data.of(answer.get())));
+                (Data<A>) await(findOrSubmit(about, keyWithRole, () -> Data.of(answer.get())));
         return data;
     }
 

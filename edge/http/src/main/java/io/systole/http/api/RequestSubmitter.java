@@ -59,10 +59,7 @@ final class RequestSubmitter {
     ///
     /// @param limit the only resources whose outage is accepted, if the request names them
     private record Caller(
-            QueryExecutor executor,
-            Outages outages,
-            Optional<List<String>> limit,
-            boolean isForced)
+            QueryExecutor executor, Outages outages, Optional<List<String>> limit, boolean isForced)
             implements RequestSubmission.Requester {
         @Override
         public Checked plan(Supplier<Checked> planning) throws InterruptedException {

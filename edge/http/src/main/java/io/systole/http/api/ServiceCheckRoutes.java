@@ -39,7 +39,11 @@ record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
                                 Verb.DELETE,
                                 PATH,
                                 "Remove that check",
-                                call -> submitCheck(call, /* spec= */ Optional.empty(), /* timeout= */ Optional.empty()))
+                                call ->
+                                        submitCheck(
+                                                call,
+                                                /* spec= */ Optional.empty(),
+                                                /* timeout= */ Optional.empty()))
                         .with(ACCEPT));
     }
 

@@ -78,7 +78,10 @@ public record WhatIfRequest(
     PlanReport answer(FeedSnapshot now, Snapshot cluster, Function<String, Request> restore) {
         if (resume) return RunPlan.ofRest(cluster).report(cluster);
         if (!maintain.isEmpty())
-            return RunPlan.of(cluster, NameValidator.hosts(cluster.document(), maintain), /* isForced= */ false)
+            return RunPlan.of(
+                            cluster,
+                            NameValidator.hosts(cluster.document(), maintain),
+                            /* isForced= */ false)
                     .report(cluster);
         return PlanReport.of(cluster, toWhatIf(now, restore));
     }
@@ -102,7 +105,8 @@ public record WhatIfRequest(
                             it.vms(),
                             Separate.Variant.of(it.always(), it.remove())));
         List<NodeName> drained = NameValidator.hosts(document, drain);
-        if (!drained.isEmpty()) requests.add(new DrainHosts(drained, /* reason= */ Optional.empty()));
+        if (!drained.isEmpty())
+            requests.add(new DrainHosts(drained, /* reason= */ Optional.empty()));
         List<NodeName> returning = NameValidator.hosts(document, undrain);
         if (!returning.isEmpty()) requests.add(new UndrainHosts(returning, stay));
         requests.addAll(moves(now, migrate, MigrateResource::new));
@@ -110,16 +114,26 @@ public record WhatIfRequest(
         requests.addAll(changes(document, start, StartResource::new));
         requests.addAll(changes(document, stop, StopResource::new));
         requests.addAll(changes(document, restart, RestartResource::new));
-        requests.addAll(moves(now, pin, (vm, host) -> new PinResource(vm, host, /* until= */ Optional.empty())));
         requests.addAll(
-                moves(now, avoid, (vm, host) -> new AvoidResource(vm, host, /* until= */ Optional.empty())));
+                moves(
+                        now,
+                        pin,
+                        (vm, host) -> new PinResource(vm, host, /* until= */ Optional.empty())));
+        requests.addAll(
+                moves(
+                        now,
+                        avoid,
+                        (vm, host) -> new AvoidResource(vm, host, /* until= */ Optional.empty())));
         requests.addAll(changes(document, unpin, UnpinResource::new));
         requests.addAll(changes(document, cancel, CancelMigration::new));
-        requests.addAll(changes(document, manage, it -> new ManageResource(it, /* isManaged= */ true)));
-        requests.addAll(changes(document, unmanage, it -> new ManageResource(it, /* isManaged= */ false)));
+        requests.addAll(
+                changes(document, manage, it -> new ManageResource(it, /* isManaged= */ true)));
+        requests.addAll(
+                changes(document, unmanage, it -> new ManageResource(it, /* isManaged= */ false)));
         for (CheckChange it : check)
             requests.add(
-                    ServiceCheckRoutes.request(422, now, it.vm(), it.spec(), /* seconds= */ Optional.empty()));
+                    ServiceCheckRoutes.request(
+                            422, now, it.vm(), it.spec(), /* seconds= */ Optional.empty()));
         return new WhatIf(
                 List.copyOf(requests),
                 NameValidator.hosts(document, lose),

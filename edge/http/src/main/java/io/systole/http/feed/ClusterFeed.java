@@ -54,10 +54,13 @@ public final class ClusterFeed implements AutoCloseable {
     private final EventLog events;
     private final DecisionWatch decisions;
     private final ClusterEventFinder eventFinder;
+
     /// The fence history that was last read.
     private Reported<List<PastFencing>> fencings;
+
     /// The leftover domains that `latest` includes.
     private Reported<List<LeftoverDomain>> leftovers = new Reported.Known<>(List.of());
+
     private final Thread thread;
     private volatile FeedSnapshot latest;
 

@@ -28,7 +28,8 @@ final class DecisionWatch {
     private void add(Arrival arrival) {
         entries.add(
                 new JournalEntry(
-                        arrival.at(), new CibUpdate(arrival.document(), /* patch= */ Optional.empty())));
+                        arrival.at(),
+                        new CibUpdate(arrival.document(), /* patch= */ Optional.empty())));
     }
 
     /// Records the new CIBs, and returns an event for each decision that is new, or whose details have changed.

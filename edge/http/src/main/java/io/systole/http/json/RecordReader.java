@@ -28,12 +28,14 @@ public final class RecordReader {
     }
 
     public static <R extends Record> R read(String json, Class<R> type) throws MalformedJson {
-        return new RecordReader(/* isStrict= */ true).record(JsonReader.read(json), type, "The body");
+        return new RecordReader(/* isStrict= */ true)
+                .record(JsonReader.read(json), type, "The body");
     }
 
     /// Like [#read], but ignores the members that the record does not have.
     public static <R extends Record> R readPart(String json, Class<R> type) throws MalformedJson {
-        return new RecordReader(/* isStrict= */ false).record(JsonReader.read(json), type, "The body");
+        return new RecordReader(/* isStrict= */ false)
+                .record(JsonReader.read(json), type, "The body");
     }
 
     /// @param subject the value's name in error messages, beginning with a capital letter

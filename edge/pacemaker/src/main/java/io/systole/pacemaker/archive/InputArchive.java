@@ -47,7 +47,11 @@ public final class InputArchive {
     /// @param limit the number of files after which the numbers wrap around; 0 turns saving off, and −1 keeps all files
     public Slot next(InputSeries series, int limit) {
         if (limit == 0)
-            return new Slot(series, directory.resolve(series.prefix()), /* number= */ Optional.empty(), /* limit= */ 0);
+            return new Slot(
+                    series,
+                    directory.resolve(series.prefix()),
+                    /* number= */ Optional.empty(),
+                    /* limit= */ 0);
         int number = numbers.computeIfAbsent(series, this::numberOnDisk);
         if (limit > 0 && number >= limit) number = 0;
         numbers.put(series, number + 1);

@@ -48,6 +48,7 @@ public final class Handover {
 
     /// Switches the scheduler program on this host.
     private final SchedulerSwitch local;
+
     private final HandoverForecaster forecaster;
     private final HandoverWait waiting;
     private final Consumer<String> progress;
@@ -106,7 +107,8 @@ public final class Handover {
                             + " /etc/default/systole: PACEMAKER_SCHEDULERD=PATH");
         Optional<SchedulerStatus> before = beginIfRunning(approval);
         if (before.isEmpty()) {
-            if (approval == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, /* needsConsent= */ false);
+            if (approval == Approval.PLAN_ONLY)
+                return new Planned(NOT_RUNNING, /* needsConsent= */ false);
             local.tryOut();
             mayHaveChanged = true;
             local.useSystole();
@@ -169,7 +171,8 @@ public final class Handover {
         if (program != Program.SYSTOLE && !isRunning)
             return new Done("Pacemaker's own scheduler is the one of this host already.");
         if (before.isEmpty()) {
-            if (approval == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, /* needsConsent= */ false);
+            if (approval == Approval.PLAN_ONLY)
+                return new Planned(NOT_RUNNING, /* needsConsent= */ false);
             mayHaveChanged = true;
             local.useStock();
             return new Done(
@@ -255,7 +258,9 @@ public final class Handover {
         // Check even if the policy is set already: a host with the stock scheduler may have joined
         // since.
         if (policy == Policy.CONTINUITY && approval != Approval.PLAN_ONLY) {
-            var refusal = hostWithoutSystole(before, /* acceptsOfflineHosts= */ approval == Approval.GIVEN || isSet);
+            var refusal =
+                    hostWithoutSystole(
+                            before, /* acceptsOfflineHosts= */ approval == Approval.GIVEN || isSet);
             if (refusal.isPresent()) return refusal.get();
         }
         if (isSet) return new Done("The policy is %s already.".formatted(policy));

@@ -24,6 +24,7 @@ final class EventLoop {
             Native.libc("write", Native.returningLong(JAVA_INT, ADDRESS, JAVA_LONG));
     private static final MethodHandle READ =
             Native.libc("read", Native.returningLong(JAVA_INT, ADDRESS, JAVA_LONG));
+
     /// Calls the function of a [Watch], whose address is the first argument.
     private static final MethodHandle DISPATCH =
             Native.byAddress(Native.returningInt(JAVA_INT, JAVA_INT, ADDRESS));

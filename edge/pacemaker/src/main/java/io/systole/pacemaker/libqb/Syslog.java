@@ -21,7 +21,10 @@ public final class Syslog {
     /// Create only one per process: the C library keeps the program name.
     public Syslog(String program) {
         try {
-            OPEN.invokeExact(Arena.global().allocateFrom(program), WITH_PROCESS_ID, /* default facility */ 0);
+            OPEN.invokeExact(
+                    Arena.global().allocateFrom(program),
+                    WITH_PROCESS_ID, /* default facility */
+                    0);
         } catch (Throwable thrown) {
             throw Native.unexpected(thrown);
         }

@@ -41,7 +41,11 @@ public final class ConnectionTraining {
                         (client, message) -> client.sendResponse(message));
         Thread serving = Thread.ofPlatform().daemon().start(server::run);
         try (var client = new IpcClient(server.name(), BUFFER_SIZE)) {
-            MessageWriter.requestWithReceipt(HeaderLayout.UNTIL_3_0_0, /* number= */ 1, "<packed/>", /* bufferSize= */ 0)
+            MessageWriter.requestWithReceipt(
+                            HeaderLayout.UNTIL_3_0_0,
+                            /* number= */ 1,
+                            "<packed/>",
+                            /* bufferSize= */ 0)
                     .forEach(client::send);
             var _ =
                     new MessageReader()

@@ -45,7 +45,6 @@ import java.util.function.Function;
 public final class LiveCluster implements Cluster, AutoCloseable {
     private static final Duration FIRST_CIB_TIMEOUT = Duration.ofSeconds(10);
 
-
     /// How long to wait for the first CIB on a slow host.
     private static final Duration SLOW_HOST_TIMEOUT = Duration.ofMinutes(2);
 

@@ -31,8 +31,10 @@ final class AttributeDaemon implements AutoCloseable {
     private final Supplier<HeaderLayout> installed;
     private @Nullable IpcClient client;
     private HeaderLayout layout = HeaderLayout.UNTIL_3_0_0;
+
     /// The number of the latest request, which its answer repeats.
     private int number;
+
     private long pausedUntil = System.nanoTime();
 
     /// @param installed is called for each new connection, because Pacemaker may have been upgraded

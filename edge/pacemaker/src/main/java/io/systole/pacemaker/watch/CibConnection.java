@@ -27,7 +27,7 @@ final class CibConnection implements AutoCloseable {
     private final Limits limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
     private final MessageReader responses = new MessageReader(limits);
     private final MessageReader events = new MessageReader(limits);
-    
+
     /// The number of the latest request. Its answer has the same number.
     private int number;
 

@@ -60,7 +60,8 @@ public final class MessageWriter {
     public static byte[] receipt(Message message) {
         byte[] text = "<ack/>".getBytes(UTF_8);
         return switch (message.layout()) {
-            case UNTIL_3_0_0 -> encodeOldLayout(message.number(), /* flags= */ 0, text, Integer.MAX_VALUE);
+            case UNTIL_3_0_0 ->
+                    encodeOldLayout(message.number(), /* flags= */ 0, text, Integer.MAX_VALUE);
             case FROM_3_0_1 -> part(message.number(), /* flags= */ 0, /* index= */ 0, text);
         };
     }
