@@ -133,7 +133,7 @@ public final class SettingsFile {
     }
 
     private Period days(Value value) {
-        int days = (int) LenientParser.integer(value.text()).orElse(0);
+        int days = Math.clamp(LenientParser.integer(value.text()).orElse(0), 0, Integer.MAX_VALUE);
         if (days < 1) refuse(value.line(), "'history-days' is a number of days, at least 1");
         return Period.ofDays(days);
     }

@@ -64,6 +64,12 @@ class SettingsFileTest {
     }
 
     @Test
+    void aHugeNumberOfDaysDoesNotShortenTheHistory() throws IOException {
+        var understood = (Result.Understood) read("history-days = 4294967297\n");
+        assertEquals(Period.ofDays(Integer.MAX_VALUE), understood.settings().keptHistory());
+    }
+
+    @Test
     void whatIsSetHolds() throws IOException {
         assertEquals(
                 new Result.Understood(
