@@ -93,8 +93,9 @@ final class ReplanningLoop {
                         .filter(it -> !plan.holds().inPlace().contains(it))
                         .toList();
         if (all.isEmpty()) return best;
-        for (List<Hold> holds :
-                Stream.concat(Stream.of(all), all.stream().map(List::of)).distinct().toList()) {
+        List<List<Hold>> allThenEach =
+                Stream.concat(Stream.of(all), all.stream().map(List::of)).distinct().toList();
+        for (List<Hold> holds : allThenEach) {
             Holds others = plan.holds().without(holds.stream().map(Hold::resource).toList());
             Result waiting =
                     runRounds(planning.apply(others.with(holds, /* moreBans= */ List.of())));
@@ -154,7 +155,8 @@ final class ReplanningLoop {
         if (withRoom.isPresent()) return withRoom.get();
         for (List<Hold> holds : migrations.forUrgentWork()) {
             // The new plan must cost no more and begin no other migration. It must also keep all
-            // urgent work, unless a shutdown may wait for a repeated monitor.
+            // urgent work, unless a shutdown is delayed on purpose (`delaysShutdown`). That is so
+            // if the only other urgent work is repeated monitors, which take seconds.
             Result postponed =
                     runRounds(planning.apply(plan.holds().with(holds, /* moreBans= */ List.of())));
             if (postponed.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())
@@ -171,11 +173,11 @@ final class ReplanningLoop {
     /// plan.
     ///
     /// @param first the plan of the very first round
-    private Result withPacemakersPlacement(Result own, CandidatePlan first) {
-        if (own.plan().cost().avoidableLosses().isEmpty()) return own;
+    private Result withPacemakersPlacement(Result bestSoFar, CandidatePlan first) {
+        if (bestSoFar.plan().cost().avoidableLosses().isEmpty()) return bestSoFar;
         var placement = new PacemakerPlacement(pacemakersPlacement.get(), first.analysis());
-        Result best = own;
-        for (Holds initial : placement.candidates(own.plan().analysis(), own.plan().cost()))
+        Result best = bestSoFar;
+        for (Holds initial : placement.candidates(bestSoFar.plan().analysis(), bestSoFar.plan().cost()))
             if (!placement.spared(best.plan().analysis(), best.plan().cost()).isEmpty())
                 best = best.orCheaper(planCandidate(initial));
         return best;
@@ -204,22 +206,14 @@ final class ReplanningLoop {
                         .distinct()
                         .map(it -> new DirectedMove(it.leader(), it.target(), purpose))
                         .toList();
+        Holds holds = withoutMoves.plan().holds();
         Result best =
-                withoutMoves.orCheaper(
-                        planCandidate(
-                                withoutMoves
-                                        .plan()
-                                        .holds()
-                                        .with(moves, /* moreBans= */ List.of())));
+                withoutMoves.orCheaper(planCandidate(holds.with(moves, /* moreBans= */ List.of())));
         if (!best.equals(withoutMoves) && moves.size() > 1)
-            for (DirectedMove move : moves.stream().limit(MAX_SINGLE_MOVES).toList())
-                best =
-                        best.orCheaper(
-                                planCandidate(
-                                        withoutMoves
-                                                .plan()
-                                                .holds()
-                                                .with(List.of(move), /* moreBans= */ List.of())));
+            for (DirectedMove move : moves.stream().limit(MAX_SINGLE_MOVES).toList()) {
+                Holds withOneMove = holds.with(List.of(move), /* moreBans= */ List.of());
+                best = best.orCheaper(planCandidate(withOneMove));
+            }
         return best;
     }
 

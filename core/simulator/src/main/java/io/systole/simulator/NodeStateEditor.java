@@ -45,7 +45,8 @@ public final class NodeStateEditor {
         index(state);
     }
 
-    /// Indexes the histories by id. An old CIB may have several histories with one id; they are merged into the first.
+    /// Indexes the histories by id. An old CIB may have several histories with one id; their entries are merged into the
+    /// first. The others stay listed, so that recording a result can tell that the id is ambiguous.
     private void index(MutableElement mutable) {
         for (MutableElement child : mutable.children()) {
             if (!child.name().equals("lrm_resource")) {

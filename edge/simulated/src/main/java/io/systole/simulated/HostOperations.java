@@ -57,6 +57,7 @@ final class HostOperations {
     void perform(
             NodeName performer, TransitionKey key, Step planned, SimulatedController controller) {
         SimulatedHost host = hosts.apply(performer);
+        // Like Pacemaker's controller, the host runs a stop with the parameters that it remembers.
         Step step = host.memory().appliedTo(historyId(planned), planned);
         NodeRef node =
                 step.router().isEmpty()
@@ -83,8 +84,16 @@ final class HostOperations {
                                     AgentResult.atOnce(
                                             key.expectedExitCode(), /* reason= */ "", time.now()),
                                     controller));
-            return;
-        }
+        } else callAgent(host, node, key, step, controller);
+    }
+
+    /// Calls the resource agent after the step's `start-delay`. A recurring monitor keeps running after its first result.
+    private void callAgent(
+            SimulatedHost host,
+            NodeRef node,
+            TransitionKey key,
+            Step step,
+            SimulatedController controller) {
         hasRetriedMonitor |= step.monitorRetry().isPresent();
         AgentCall call = AgentCall.of(step);
         if (step.meta("record_pending").map(LenientParser::isTrue).orElse(true))
@@ -168,8 +177,8 @@ final class HostOperations {
                 host.name(), it -> it.rewriteHistories(history -> remembered(host, history)));
     }
 
-    /// Returns the entries of a rewritten history: the remembered results, and the monitors that still run. The call id -1
-    /// marks a pending operation.
+    /// Returns the entries of a rewritten history: the remembered results, and the monitors that still run. Only a
+    /// recurring operation has its operation key as its id, and the call id -1 marks a pending operation.
     private static List<Element> remembered(SimulatedHost host, Element history) {
         var entries = new ArrayList<>(host.memory().results(history.id()));
         for (Element entry : history.children()) {

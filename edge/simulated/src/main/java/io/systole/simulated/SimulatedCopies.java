@@ -30,6 +30,7 @@ public final class SimulatedCopies {
         return Optional.ofNullable(copies.get(vm));
     }
 
+    /// Deletes all definitions, so that the agents on this host fail for lack of them.
     public void delete() {
         copies.keySet().forEach(vm -> cluster.resourceFaults().removeDefinition(vm, host));
         copies.clear();
@@ -79,18 +80,18 @@ public final class SimulatedCopies {
                 .orElse(new Reply(DomainHosts.Outcome.ABSENT, ""));
     }
 
-    /// @param parts the digest that the file must have, the versions, and the text
+    /// Writes the list of versions, then the definition.
     private Reply write(String vm, String[] parts, HostSteps caller) throws IOException {
+        String expectedDigest = parts[0];
+        var versions = DefinitionCopy.parseVersions(parts[1]);
+        String text = parts[2];
         var next =
                 new DefinitionCopy(
-                        parts[2],
-                        DefinitionCopy.digest(parts[2].getBytes(UTF_8)),
-                        Instant.EPOCH,
-                        DefinitionCopy.parseVersions(parts[1]));
+                        text, DefinitionCopy.digest(text.getBytes(UTF_8)), Instant.EPOCH, versions);
         caller.take(
                 StepFault.Step.WRITE_VERSIONS,
                 () -> {
-                    checkUnchanged(vm, parts[0], next);
+                    checkUnchanged(vm, expectedDigest, next);
                     return copies.computeIfPresent(
                             vm,
                             (_, it) ->
@@ -104,12 +105,13 @@ public final class SimulatedCopies {
                 StepFault.Step.WRITE,
                 () -> {
                     // The real script needs no second check, because it holds a lock.
-                    checkUnchanged(vm, parts[0], next);
+                    checkUnchanged(vm, expectedDigest, next);
                     put(vm, next);
                     return new Reply(DomainHosts.Outcome.OK, "");
                 });
     }
 
+    /// Fails unless the file has the expected digest, or has the new content already. `host.sh` accepts both, too.
     private void checkUnchanged(String vm, String expected, DefinitionCopy next)
             throws IOException {
         checkUp();

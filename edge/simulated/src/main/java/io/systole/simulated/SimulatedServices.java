@@ -50,7 +50,7 @@ public final class SimulatedServices {
     /// The VMs that have migrated since their last check.
     private final Set<String> arrived = new HashSet<>();
 
-    /// The VMs that have been checked. A monitor repeats the check while its VM is reported as unhealthy.
+    /// The VMs that have been checked at least once. For these, an ordinary monitor records only a success.
     private final Set<String> checked = new HashSet<>();
 
     /// The checks that the script repeats in the background.
@@ -194,18 +194,17 @@ public final class SimulatedServices {
                 Duration.ofSeconds(1),
                 () -> {
                     boolean isLatest = wait.equals(awaited.get(vm));
-                    boolean runs =
+                    boolean isStillWanted =
                             isLatest
                                     && isAwaited(vm)
                                     && ServiceCheck.of(cluster.document(), vm).isPresent();
-                    boolean isOver =
-                            (isUp(vm) && !cluster.now().isBefore(booted))
-                                    || !cluster.now().plus(RECORDING_TIME).isBefore(wait.until());
-                    if (runs && !isOver) {
+                    boolean answers = isUp(vm) && !cluster.now().isBefore(booted);
+                    boolean hasTime = cluster.now().plus(RECORDING_TIME).isBefore(wait.until());
+                    if (isStillWanted && !answers && hasTime) {
                         pollService(wait, booted);
                         return;
                     }
-                    if (runs) check(vm, wait.host(), Occasion.START);
+                    if (isStillWanted) check(vm, wait.host(), Occasion.START);
                     awaited.remove(vm, wait);
                     // A later start on the same host uses the same attribute, which must stay.
                     boolean isReplaced =

@@ -37,17 +37,17 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
     /// Runs the work, then reboots the host. Returns empty once the host is going down, or else the reason for the failure.
     Optional<HostWork.Unfinished> after(HostWork work) throws InterruptedException {
         // An earlier command may already have done the work and begun the reboot.
-        Optional<String> former = MaintenanceRun.formerBoot(cluster.document(), host);
-        if (former.isPresent() && isLeaving(cluster.view(), former.get())) return Optional.empty();
-        Optional<String> known = cluster.cluster().prechecks().boot(host);
-        if (known.isEmpty()) return HostWork.failed(unknownBoot(host));
-        String boot = known.get();
-        Reported<Optional<NodeName>> own = cluster.cluster().thisHost();
-        if (own instanceof Reported.Unknown(var cause)) return HostWork.failed(unknownHost(cause));
+        Optional<String> formerBoot = MaintenanceRun.formerBoot(cluster.document(), host);
+        if (formerBoot.isPresent() && isLeaving(cluster.view(), formerBoot.get())) return Optional.empty();
+        Optional<String> reportedBoot = cluster.cluster().prechecks().boot(host);
+        if (reportedBoot.isEmpty()) return HostWork.failed(unknownBoot(host));
+        String boot = reportedBoot.get();
+        Reported<Optional<NodeName>> localHost = cluster.cluster().thisHost();
+        if (localHost instanceof Reported.Unknown(var cause)) return HostWork.failed(unknownHost(cause));
         // Once its boot id is recorded, a host is refilled after its next boot. For the local host,
         // record the id before the work, because a reboot ends this command. For any other host,
         // record it afterwards, so that the host is not refilled during the work.
-        boolean isThisHost = own.orElse(Optional.empty()).equals(Optional.of(host));
+        boolean isThisHost = localHost.orElse(Optional.empty()).equals(Optional.of(host));
         Optional<HostWork.Unfinished> refused =
                 changeCib(document ->
                         isThisHost

@@ -132,15 +132,12 @@ public final class SchedulerCommand extends Command {
             boolean isUnchanged =
                     !handover.mayHaveChanged()
                             && (isTimeout || failure.reason() == ToolException.Reason.FAILED);
-            // Other errors get no addition: the message of a failed exchange already describes the
-            // state that it has left behind.
-            throw failure(
-                    isUnchanged
-                            ? failure.followedBy("Nothing has been changed.")
-                            : isTimeout
-                                    ? failure.followedBy(
-                                            "`systole scheduler status` shows the present state.")
-                                    : failure);
+            if (isUnchanged) throw failure(failure.followedBy("Nothing has been changed."));
+            if (isTimeout)
+                throw failure(
+                        failure.followedBy("`systole scheduler status` shows the present state."));
+            // The message of a failed exchange already describes the state that it has left behind.
+            throw failure(failure);
         }
     }
 

@@ -34,32 +34,32 @@ final class ConstraintValidator {
         var validator = new ConstraintValidator(names, problems);
         root.child("configuration")
                 .flatMap(it -> it.child("constraints"))
-                .ifPresent(it -> it.children().forEach(validator::constraint));
+                .ifPresent(it -> it.children().forEach(validator::checkConstraint));
     }
 
-    private void constraint(Element element) {
+    private void checkConstraint(Element element) {
         switch (element.name()) {
-            case "rsc_location" -> location(element);
-            case "rsc_colocation" -> colocation(element);
-            case "rsc_order" -> order(element);
-            case "rsc_ticket" -> ticket(element);
+            case "rsc_location" -> checkLocation(element);
+            case "rsc_colocation" -> checkColocation(element);
+            case "rsc_order" -> checkOrder(element);
+            case "rsc_ticket" -> checkTicket(element);
             default ->
                     problems.warning(
                             element,
                             "there is no constraint kind <" + element.name() + ">",
                             ElementLabel.ignored(element));
         }
-        element.children("resource_set").forEach(set -> set(element, set));
+        element.children("resource_set").forEach(set -> checkSet(element, set));
     }
 
-    private void location(Element element) {
+    private void checkLocation(Element element) {
         if (!hasSets(element)) {
             boolean named = element.attribute("rsc").isPresent();
-            if (named) resource(element, "rsc");
+            if (named) checkResource(element, "rsc");
             if (!named && element.attribute("rsc-pattern").isEmpty())
                 problems.ignored(
                         element, "it names no resource", "Give it an rsc or an rsc-pattern.");
-            element.attribute("rsc-pattern").ifPresent(pattern -> pattern(element, pattern));
+            element.attribute("rsc-pattern").ifPresent(pattern -> checkPattern(element, pattern));
         }
         problems.score(Severity.ERROR, element, "score", ElementLabel.ignored(element));
         problems.oneOf(
@@ -70,10 +70,10 @@ final class ConstraintValidator {
                 ElementLabel.ignored(element));
         problems.oneOf(
                 Severity.WARNING, element, "resource-discovery", DISCOVERY, "'always' is used.");
-        node(element);
+        checkNode(element);
     }
 
-    private void node(Element location) {
+    private void checkNode(Element location) {
         boolean hasRule =
                 location.child("rule").isPresent() || location.child("lifetime").isPresent();
         var node = location.attribute("node");
@@ -94,7 +94,7 @@ final class ConstraintValidator {
                 nodes.advice(node.get()));
     }
 
-    private void pattern(Element location, String pattern) {
+    private void checkPattern(Element location, String pattern) {
         try {
             Pattern.compile(pattern.startsWith("!") ? pattern.substring(1) : pattern);
         } catch (PatternSyntaxException malformed) {
@@ -105,11 +105,11 @@ final class ConstraintValidator {
         }
     }
 
-    private void colocation(Element element) {
+    private void checkColocation(Element element) {
         String ignored = ElementLabel.ignored(element);
         if (!hasSets(element)) {
-            resource(element, "rsc");
-            resource(element, "with-rsc");
+            checkResource(element, "rsc");
+            checkResource(element, "with-rsc");
         }
         problems.score(Severity.ERROR, element, "score", ignored);
         problems.oneOf(Severity.ERROR, element, "rsc-role", OperationValidator.ROLES, ignored);
@@ -117,11 +117,11 @@ final class ConstraintValidator {
         problems.bool(Severity.WARNING, element, "influence", ATTRIBUTE_IGNORED);
     }
 
-    private void order(Element element) {
+    private void checkOrder(Element element) {
         String ignored = ElementLabel.ignored(element);
         if (!hasSets(element)) {
-            resource(element, "first");
-            resource(element, "then");
+            checkResource(element, "first");
+            checkResource(element, "then");
         }
         problems.oneOf(Severity.ERROR, element, "kind", KINDS, "'Mandatory' is used.");
         problems.score(Severity.ERROR, element, "score", ATTRIBUTE_IGNORED);
@@ -131,16 +131,17 @@ final class ConstraintValidator {
         problems.bool(Severity.ERROR, element, "require-all", ATTRIBUTE_IGNORED);
     }
 
-    private void ticket(Element element) {
+    private void checkTicket(Element element) {
         String ignored = ElementLabel.ignored(element);
         if (element.attribute("ticket", "").isEmpty())
             problems.ignored(element, "the ticket is missing");
-        if (!hasSets(element)) resource(element, "rsc");
+        if (!hasSets(element)) checkResource(element, "rsc");
         problems.oneOf(Severity.ERROR, element, "rsc-role", OperationValidator.ROLES, ignored);
         problems.oneOf(Severity.WARNING, element, "loss-policy", LOSS_POLICIES, ATTRIBUTE_IGNORED);
     }
 
-    private void set(Element constraint, Element set) {
+    /// Checks a resource set. A set with an `id-ref` only refers to another set, which is checked where it is defined.
+    private void checkSet(Element constraint, Element set) {
         if (set.attribute("id-ref").isPresent()) return;
         String ignored = ElementLabel.ignored(set);
         problems.oneOf(Severity.ERROR, set, "role", OperationValidator.ROLES, ignored);
@@ -157,7 +158,7 @@ final class ConstraintValidator {
         set.children("resource_ref")
                 .filter(member -> !member.id().isEmpty())
                 .forEach(member ->
-                        resource(
+                        checkResource(
                                 constraint,
                                 member,
                                 member.id(),
@@ -178,13 +179,13 @@ final class ConstraintValidator {
         return constraint.child("resource_set").isPresent();
     }
 
-    private void resource(Element constraint, String attribute) {
+    private void checkResource(Element constraint, String attribute) {
         String id = constraint.attribute(attribute, "");
         if (id.isEmpty()) problems.ignored(constraint, "'%s' is missing".formatted(attribute));
-        else resource(constraint, constraint, id, ElementLabel.ignored(constraint));
+        else checkResource(constraint, constraint, id, ElementLabel.ignored(constraint));
     }
 
-    private void resource(Element constraint, Element at, String id, String consequence) {
+    private void checkResource(Element constraint, Element at, String id, String consequence) {
         if (names.isConstrainable(id)) return;
         problems.error(
                 at,

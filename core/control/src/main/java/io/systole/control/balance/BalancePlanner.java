@@ -94,14 +94,14 @@ final class BalancePlanner {
                     /* notes= */ List.of(hindrance.get()),
                     /* before= */ loads,
                     /* after= */ loads);
-        Optional<List<BalanceMove>> quick =
+        Optional<List<BalanceMove>> batch =
                 mostMoves > 1 && planner.states.size() > LARGE
                         ? planner.planWithOneSimulation(mostMoves)
                         : Optional.empty();
         // A failed attempt with one simulation has changed the planner's state, so start afresh.
-        if (quick.isEmpty()) planner = new BalancePlanner(view, isAutomatic, moved);
+        if (batch.isEmpty()) planner = new BalancePlanner(view, isAutomatic, moved);
         List<BalanceMove> moves =
-                quick.isPresent() ? quick.get() : planner.planMoveByMove(mostMoves);
+                batch.isPresent() ? batch.get() : planner.planMoveByMove(mostMoves);
         var notes = new ArrayList<>(planner.notes(moves.isEmpty()));
         MissedPrecheck.warnings(missedPrechecks(view.snapshot(), moves))
                 .forEach(it -> notes.add(it.sentence()));
@@ -199,14 +199,15 @@ final class BalancePlanner {
     private List<BalanceMove> planMoveByMove(int mostMoves) {
         var moves = new ArrayList<BalanceMove>();
         while (moves.size() < mostMoves) {
-            Optional<BalanceMove> next = next();
+            Optional<BalanceMove> next = nextMove();
             if (next.isEmpty()) break;
             moves.add(next.get());
         }
         return moves;
     }
 
-    private Optional<BalanceMove> next() {
+    /// Tries the candidates until one is accepted. Each rejection takes its move out of [#candidates].
+    private Optional<BalanceMove> nextMove() {
         int maxSimulations = Math.clamp(SIMULATION_BUDGET / (states.size() + 1), 10, 100);
         for (int i = 0; i < maxSimulations; i++) {
             Optional<ClusterLoad.Move> best = candidates().findFirst();
@@ -218,8 +219,12 @@ final class BalancePlanner {
         return Optional.empty();
     }
 
-    /// Returns the moves not known to fail, the best first. A large cluster has enough VMs that can move without other resources,
-    /// so there these VMs come first.
+    /// Whether the move could take other resources along in a large cluster, which has enough VMs that can move alone.
+    private boolean isTriedLast(ClusterLoad.Move move) {
+        return states.size() > LARGE && mayMoveOthers(move.vm().resource());
+    }
+
+    /// Returns the moves not known to fail, the best first.
     private Stream<ClusterLoad.Move> candidates() {
         return loads
                 .candidates(
@@ -229,9 +234,7 @@ final class BalancePlanner {
                                         && !moved.contains(vm.resource())
                                         && (!isAutomatic || loads.isFull(vm.host(), limits)))
                 .stream()
-                .sorted(
-                        Comparator.comparing(
-                                it -> states.size() > LARGE && mayMoveOthers(it.vm().resource())))
+                .sorted(Comparator.comparing(this::isTriedLast))
                 .filter(this::isWorthSimulating);
     }
 
@@ -245,7 +248,8 @@ final class BalancePlanner {
 
     /// Simulates the moves. Before the first simulation the CIB is pruned, which makes all of them faster.
     private MoveSimulation simulate(Map<String, NodeName> targets) {
-        if (cluster == view.snapshot()) cluster = cluster.with(CibPruner.of(cluster.cib()).root());
+        boolean isUnpruned = cluster == view.snapshot();
+        if (isUnpruned) cluster = cluster.with(CibPruner.of(cluster.cib()).root());
         return MoveSimulation.of(cluster, targets);
     }
 
@@ -298,7 +302,7 @@ final class BalancePlanner {
         List<ResourceImpact.Live> live = simulation.impact().live();
         // Other VMs may migrate along, as members of a group or by a colocation. Each must be free
         // to move, and together they must still improve the balance.
-        List<ClusterLoad.Move> all =
+        List<ClusterLoad.Move> loadChanges =
                 live.stream()
                         .flatMap(one ->
                                 loads.vms().stream()
@@ -306,8 +310,8 @@ final class BalancePlanner {
                                         .map(it -> new ClusterLoad.Move(it, one.to())))
                         .toList();
         if (!live.stream().allMatch(this::mayMigrate)
-                || all.stream().anyMatch(it -> evidentObstacle(it).isPresent())
-                || !loads.gainsBy(all, limits)) return reject(move, BalanceObstacle.COMPANIONS);
+                || loadChanges.stream().anyMatch(it -> evidentObstacle(it).isPresent())
+                || !loads.gainsBy(loadChanges, limits)) return reject(move, BalanceObstacle.COMPANIONS);
         ClusterView next = simulation.afterwards();
         // If the scheduler has work again once the location rule is gone, the move would not last.
         if (!next.isSettled())
@@ -317,7 +321,7 @@ final class BalancePlanner {
         if (!isAsProtected(next, live)) return reject(move, BalanceObstacle.WEAKENS_PROTECTION);
         cluster = next.snapshot();
         return Optional.of(
-                accept(move, all, live.stream().map(ResourceImpact.Live::resource).toList()));
+                accept(move, loadChanges, live.stream().map(ResourceImpact.Live::resource).toList()));
     }
 
     private boolean mayMigrate(ResourceImpact.Live live) {

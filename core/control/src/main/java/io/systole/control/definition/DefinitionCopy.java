@@ -62,7 +62,7 @@ public record DefinitionCopy(
     }
 
     /// Returns a copy with this text. If the latest known version has the same text, the copy gets that version number. Otherwise
-    /// it gets the next number.
+    /// it gets the next number. The copy is no file yet, so its time is `EPOCH`.
     public static DefinitionCopy next(String text, Stream<DefinitionVersion> known) {
         var versions =
                 new ArrayList<>(
@@ -83,8 +83,8 @@ public record DefinitionCopy(
         return versionOf(digest);
     }
 
-    private Optional<DefinitionVersion> versionOf(String content) {
-        return versions.stream().filter(it -> it.digest().equals(content)).findFirst();
+    private Optional<DefinitionVersion> versionOf(String fileDigest) {
+        return versions.stream().filter(it -> it.digest().equals(fileDigest)).findFirst();
     }
 
     /// Returns whether Systole has written this copy, as the wanted version or a later one.
@@ -97,6 +97,7 @@ public record DefinitionCopy(
     /// Returns whether this copy may replace another without a person's decision: Systole has written both, and this copy is not
     /// older than the other.
     public boolean supersedes(DefinitionCopy other) {
+        // The other copy also counts as written by Systole if only this copy's list has its digest.
         Optional<DefinitionVersion> theirs = other.version().or(() -> versionOf(other.digest));
         return version().isPresent()
                 && theirs.isPresent()

@@ -73,7 +73,7 @@ final class AgentDiagnostic {
 
     private static Finding shortStop(DiagnosisContext cluster, List<String> vms) {
         String first = vms.getFirst();
-        String id =
+        String stopOperationId =
                 ResourceSettings.find(cluster.document(), first).stream()
                         .flatMap(Element::selfAndDescendants)
                         .filter(it -> it.is("op") && it.attribute("name", "").equals("stop"))
@@ -88,6 +88,6 @@ final class AgentDiagnostic {
                                 cluster.snapshot().observe().timeout(first, Task.STOP).toSeconds()),
                 "The agent destroys a guest that is still shutting down, and a stop that times out fences the host."
                         + VmDiagnostic.noteOnOtherVms(vms),
-                cluster.checked(it -> it.timeout(first, Task.STOP, id, ADVISED_STOP)));
+                cluster.checked(it -> it.timeout(first, Task.STOP, stopOperationId, ADVISED_STOP)));
     }
 }

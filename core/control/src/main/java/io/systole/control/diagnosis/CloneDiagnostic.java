@@ -29,10 +29,10 @@ final class CloneDiagnostic {
         // Under the policy `pacemaker` the audit's simulations already report the restarts that a
         // missing `interleave` causes.
         if (cluster.snapshot().policy() == Policy.CONTINUITY || cluster.audit().isEmpty())
-            diagnostic.withoutInterleave().map(diagnostic::interleave).forEach(found);
+            diagnostic.withoutInterleave().map(diagnostic::missingInterleave).forEach(found);
         CibValues.entries(cluster.document(), "constraints")
                 .filter(diagnostic::lacksRole)
-                .map(diagnostic::role)
+                .map(diagnostic::missingRole)
                 .forEach(found);
     }
 
@@ -40,7 +40,8 @@ final class CloneDiagnostic {
         return resources.find(resource).orElse(null) instanceof CloneDefinition;
     }
 
-    /// Returns the orderings of clones that lack `interleave`. An explicit `false` counts as intended.
+    /// Returns one ordering for each clone that starts after another and lacks `interleave`. An explicit `false` counts as
+    /// intended.
     private Stream<Ordering> withoutInterleave() {
         var seen = new HashSet<String>();
         return dependencies.starts().stream()
@@ -56,7 +57,7 @@ final class CloneDiagnostic {
                 .filter(it -> seen.add(it.then()));
     }
 
-    private Finding interleave(Ordering ordering) {
+    private Finding missingInterleave(Ordering ordering) {
         return Finding.warning(
                 "Each instance of %s depends on all instances of %s (interleave is not set)."
                         .formatted(ordering.then(), ordering.first()),
@@ -84,7 +85,7 @@ final class CloneDiagnostic {
                                         .contains(it.id()));
     }
 
-    private Finding role(Element constraint) {
+    private Finding missingRole(Element constraint) {
         String resource = constraint.attribute("rsc", "");
         String clone = constraint.attribute("with-rsc", "");
         return Finding.warning(

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /// Finds the most urgent dangers: a resource that is active twice, maintenance mode, no quorum, or no working fencing. Both
 /// `systole audit` and `systole doctor` begin with them.
 public final class ClusterStateDiagnostic {
-    /// The consequence that findings about fencing state.
+    /// The sentence with which findings explain why a fault in fencing matters.
     static final String DOWN =
             "If a host is lost and can't be fenced, its VMs are not started elsewhere.";
 
@@ -56,7 +56,7 @@ public final class ClusterStateDiagnostic {
         // A saved CIB may have masked secrets, so it is not scheduled as a live one.
         Schedule plan = Scheduler.schedule(cluster.cib(), cluster.now(), cluster.policy());
         var diagnostic = new ClusterStateDiagnostic(cluster, fencing, Advisor.of(plan));
-        return Stream.concat(diagnostic.all().stream(), diagnostic.down().stream()).toList();
+        return Stream.concat(diagnostic.all().stream(), diagnostic.unexpectedlyDown().stream()).toList();
     }
 
     /// Returns the [#present] dangers, and the risk that two hosts fence each other.
@@ -72,9 +72,9 @@ public final class ClusterStateDiagnostic {
                 .toList();
     }
 
-    /// Finds resources that should run but stay down, unless a cluster-wide cause, such as a lost quorum, explains that. `doctor`
-    /// does not call this method, because it gets these resources from `status`.
-    private Optional<Finding> down() {
+    /// Finds uncloned resources that should run but stay down, unless a cluster-wide cause, such as a lost quorum, explains
+    /// that. `doctor` does not call this method, because it gets these resources from `status`.
+    private Optional<Finding> unexpectedlyDown() {
         Observation state = cluster.observe();
         if (state.isInMaintenanceMode()
                 || noQuorum().findAny().isPresent()
@@ -112,6 +112,7 @@ public final class ClusterStateDiagnostic {
                         NextStep.of(why.fix())));
     }
 
+    /// Reports each resource that is active on several hosts. Its causes may name other such resources, which are skipped.
     private Stream<Finding> activeTwice() {
         return cluster.observe().primitives().stream()
                 .filter(it -> it.nodes().size() > 1)
@@ -142,14 +143,14 @@ public final class ClusterStateDiagnostic {
         Optional<UnfinishedExchange> exchange = UnfinishedExchange.in(cluster.document());
         if (exchange.isPresent()) return Stream.of(exchange.get().finding(cluster.document()));
         if (!cluster.observe().isInMaintenanceMode()) return Stream.empty();
-        Function<RemedyFactory, Stream<Remedy>> end = it -> it.withoutOption("maintenance-mode");
+        Function<RemedyFactory, Stream<Remedy>> endMaintenance = it -> it.withoutOption("maintenance-mode");
         return Stream.of(
                 Finding.danger(
                         "The whole cluster is in maintenance mode.",
                         "Nothing that fails is started again, and drains and host failures can't be checked. When the mode ends, %s."
                                 .formatted(
-                                        advisor.preview(end).orElse("everything stays as it is")),
-                        NextStep.checked(() -> advisor.confirm(end))));
+                                        advisor.preview(endMaintenance).orElse("everything stays as it is")),
+                        NextStep.checked(() -> advisor.confirm(endMaintenance))));
     }
 
     private Stream<Finding> noQuorum() {
@@ -226,6 +227,7 @@ public final class ClusterStateDiagnostic {
         return byReason.values().stream().map(ClusterStateDiagnostic::unfenceable);
     }
 
+    /// Reports hosts that have the same trouble. The reason is worded for one host, so a final "it" becomes "them".
     private static Finding unfenceable(List<HostFencing> hosts) {
         var problem = hosts.getFirst().trouble().orElseThrow();
         return Finding.danger(

@@ -29,6 +29,7 @@ public final class ClusterEventFinder {
     /// When the observation began. Older results may still appear in the CIB, but are not reported as events.
     private final Instant beginning;
 
+    /// The latest CIB that was passed in.
     private Element last;
 
     /// The resources whose migration has failed and has no [MigrationReport] yet, by transition key. The report follows within
@@ -106,9 +107,10 @@ public final class ClusterEventFinder {
 
     private Optional<ClusterEvent> eventOf(PastOperation operation) {
         if (operation.hasSucceeded()) return success(operation);
-        // A probe that finds nothing is normal, and is not reported as a failure.
+        // A failed probe is not reported: usually it has only found nothing.
         boolean isProbe = operation.is(Task.MONITOR) && !operation.isRecurring();
         if (!operation.isPending() && !isProbe) return failure(operation);
+        // Of the pending operations only a migration is an event.
         return operation.is(Task.MIGRATE_TO)
                 ? Optional.of(
                         new ClusterEvent.MigrationBegan(

@@ -99,24 +99,28 @@ final class MigrationEnds {
         if (stopping.containsKey(place) || !ambiguousEnds.contains(place))
             return stopping.getOrDefault(place, Holds.RESOURCE);
         var departure = Optional.ofNullable(departures.get(resource));
-        var target = departure.filter(it -> it.operation.target().equals(host));
+        var incoming = departure.filter(it -> it.operation.target().equals(host));
         List<PrimitiveState> states = ResourceExcerpt.observe(document, resource, at);
         if (states.stream().anyMatch(it -> it.leftovers().contains(host)))
-            return target.filter(it -> it.isFound).isPresent()
+            return incoming.filter(it -> it.isFound).isPresent()
                     ? Holds.INCOMPLETE_COPY
                     : Holds.LEFTOVER;
         boolean hasLeft = departure.filter(it -> it.hasLeft).isPresent();
         // The target of an open migration holds the resource only once the scheduler is sure of it.
-        // Any other host holds it if the resource runs there, may still run there, or runs nowhere.
         boolean isHeld =
-                target.isPresent()
+                incoming.isPresent()
                         ? states.stream().anyMatch(it -> hasSettledOn(host, it))
-                        : states.stream().allMatch(it -> it.nodes().isEmpty())
-                                || states.stream()
-                                        .anyMatch(it ->
-                                                it.nodes().contains(host)
-                                                        || (!hasLeft && awaitsProbeOn(host, it)));
+                        : mayHold(host, states, hasLeft);
         return isHeld ? Holds.RESOURCE : Holds.LEFTOVER;
+    }
+
+    /// Returns whether the resource runs on the host, or has not left and awaits a probe there. If it runs nowhere, it has
+    /// not moved to another host, so what this host has is no leftover either.
+    private static boolean mayHold(NodeName host, List<PrimitiveState> states, boolean hasLeft) {
+        return states.stream().allMatch(it -> it.nodes().isEmpty())
+                || states.stream()
+                        .anyMatch(it ->
+                                it.nodes().contains(host) || (!hasLeft && awaitsProbeOn(host, it)));
     }
 
     /// Returns whether the resource runs on the host, with no migration open or in doubt.

@@ -76,42 +76,34 @@ public final class LoadMeter {
     /// Adds a sample to the means, and returns the new report.
     ///
     /// @param reports the latest reports of all hosts. A VM that has just arrived takes its mean from its former host's report
-    /// @return empty for the first sample, because CPU use is the difference between two samples
+    /// @return empty until two samples have given a mean, because CPU use is the difference between two samples
     public Optional<LoadReport> add(Sample sample, List<LoadReport> reports) {
         Sample before = previous.orElse(sample);
         double elapsed = Duration.between(before.at(), sample.at()).toMillis() / 1000.0;
         double cores = sample.capacity().cores();
         other = other.with(before.other(), sample.other(), elapsed, MAX_OTHER * cores);
-        sample.vms()
-                .forEach((resource, counter) -> {
-                    // A VM that the previous sample lacks has no difference yet, so its mean stays.
-                    Counter earlier = before.vms().get(resource);
-                    Tracked known =
-                            earlier == null || !vms.containsKey(resource)
-                                    ? initialState(resource, sample.at(), reports)
-                                    : vms.get(resource);
-                    vms.put(
-                            resource,
-                            new Tracked(
-                                    earlier == null
-                                            ? known.mean()
-                                            : known.mean()
-                                                    .with(
-                                                            earlier,
-                                                            counter,
-                                                            elapsed,
-                                                            MAX_VM * cores),
-                                    counter.memory(),
-                                    known.arrived(),
-                                    sample.at()));
-                });
+        for (var vm : sample.vms().entrySet()) {
+            String resource = vm.getKey();
+            Counter counter = vm.getValue();
+            Counter earlier = before.vms().get(resource);
+            Tracked known =
+                    earlier == null || !vms.containsKey(resource)
+                            ? initialState(resource, sample.at(), reports)
+                            : vms.get(resource);
+            // A VM that the previous sample lacks has no difference yet, so its mean stays.
+            Mean mean =
+                    earlier == null
+                            ? known.mean()
+                            : known.mean().with(earlier, counter, elapsed, MAX_VM * cores);
+            vms.put(resource, new Tracked(mean, counter.memory(), known.arrived(), sample.at()));
+        }
         vms.values().removeIf(it -> it.seen().plus(KEEP_AFTER_DEPARTURE).isBefore(sample.at()));
         previous = Optional.of(sample);
         return other.seconds() == 0 ? Optional.empty() : Optional.of(report(sample));
     }
 
     /// Returns the state of a VM that is new here. If another host still reports the VM, it has migrated and keeps its
-    /// mean.
+    /// mean, which counts as covering the full [#MEAN_SECONDS].
     private Tracked initialState(String resource, Instant now, List<LoadReport> reports) {
         return reports.stream()
                 .filter(it -> !it.host().equals(host) && it.isFresh(now))

@@ -204,17 +204,21 @@ public final class MigrationSupervisor {
                 Optional.ofNullable(outgoingMigrations.get(key))
                         .filter(OutgoingMigration::wasAborted)
                         .isPresent();
-        // Go on only if the agent says that the guest has not left. An abort has its report
-        // already.
-        if (!operation.isDenied() || wasAborted) return;
+        // An abort has its report already.
+        if (operation.isDenied() && !wasAborted) reportFailure(operation, now);
+    }
+
+    /// Reports why a `migrate_to` has failed whose agent says that the guest has not left.
+    private void reportFailure(RecordedMigration operation, Snapshot now) {
+        String key = operation.transitionKey();
         jobRefusals.failed(operation, now.now());
         if (publishExcuses(now).contains(key)) return;
         Optional<String> error =
                 hypervisor
                         .lastError(guest(operation, now))
                         .map(Secrets.of(now.document())::maskedIn);
-        // Probes will find out that the guest is gone. Only running migrations can delay these
-        // probes, so only then is the hypervisor queried.
+        // If the guest is gone all the same, probes will find that out. But they wait for running
+        // migrations, so in that case the hypervisor is asked now.
         if (isAnyMigrating
                 && hypervisor.job(guest(operation, now)) instanceof Hypervisor.Unknown it
                 && it.isGuestGone())
@@ -222,7 +226,8 @@ public final class MigrationSupervisor {
         else error.ifPresent(it -> reports.publish(new MigrationReport.Failed(key, it)));
     }
 
-    /// Reports the failures that only a backup or a block job has caused; see [JobRefusals].
+    /// Reports as aborts the failures that only a backup or a block job has caused, which *excuses* them; see
+    /// [JobRefusals].
     ///
     /// @return the keys of the failed operations that count as no attempt
     private List<String> publishExcuses(Snapshot now) {

@@ -87,6 +87,7 @@ public record CopyExchange(
                         List.of(
                                 new Call(Verb.READ_COPY, file(vm)),
                                 new Call(Verb.LOCATE, file(vm))));
+            // The replies come in the order of the calls: the copy and the location for each VM.
             var replies = hosts.execute(source, calls).iterator();
             var writes = new LinkedHashMap<Guest, Call>();
             for (Guest vm : remaining) {
@@ -94,11 +95,10 @@ public record CopyExchange(
                 boolean isSharedThere = PathLocation.of(replies.next()).isSharedFileSystem();
                 if (reply.isError()) errors.add(source + ": " + reply.text().strip());
                 Optional<DefinitionCopy> own = thisHost.copy(vm);
+                if (isSharedThere) continue;
                 DefinitionCopy.of(reply)
-                        .filter(it ->
-                                !isSharedThere
-                                        && it.isAtLeast(Objects.requireNonNull(wanted.get(vm)))
-                                        && own.map(it::supersedes).orElse(true))
+                        .filter(it -> it.isAtLeast(Objects.requireNonNull(wanted.get(vm))))
+                        .filter(it -> own.isEmpty() || it.supersedes(own.get()))
                         .ifPresent(it -> writes.put(vm, it.write(file(vm), own)));
             }
             for (Reply it : hosts.execute(here, List.copyOf(writes.values())))
@@ -172,6 +172,7 @@ public record CopyExchange(
                                 guest,
                                 it -> it.isOfImage() && devices.contains(it.key()))
                         .text();
+        // If the definition has these images already, no new version is made.
         DefinitionCopy next =
                 text.equals(definition.text())
                         ? base

@@ -98,7 +98,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         .filter(it -> isSupervised(it, before))
                         .map(RunningMigration::resource)
                         .toList();
-        var remaining =
+        var withoutAborted =
                 impact.impacts().stream()
                         .filter(it ->
                                 !(it instanceof Live live && aborted.contains(live.resource())))
@@ -108,7 +108,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         .filter(it -> !aborted.contains(it.resource()))
                         .toList();
         return new ChangePlan(
-                before, changed, schedule, new ImpactReport(remaining, stays, impact.doubts()));
+                before, changed, schedule, new ImpactReport(withoutAborted, stays, impact.doubts()));
     }
 
     /// Returns the VMs on the drained hosts that wait for a retry after a failed migration. They stay for now, although the
@@ -156,8 +156,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     /// Returns the reported defects of the target, such as a missing disk, that prevent a requested move.
     List<MigrationProblem> defectsOfMove(String resource, NodeName target) {
         List<String> parts = NameLookup.parts(changed, resource);
-        // Defects count only if the request has added its rule, and if they exist both now and
-        // after the running work.
+        // The changed CIB must have the location rule for this move. The target must have defects
+        // now, but only those are returned that remain after the running work, such as a backup.
         boolean applies =
                 MigrationRule.target(changed, resource).equals(Optional.of(target))
                         && !ForcedMigrations.obstacles(before, parts, List.of(target)).isEmpty();
@@ -293,8 +293,10 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return defects.isEmpty() ? refusal : refusal + "\n" + RefusalReasons.ofDefects(defects);
     }
 
-    /// Returns the refusal for precheck problems that the plan does not avoid. The scheduler doesn't know a problem if the policy
-    /// is `pacemaker`, or if an earlier version of `systoled` has found it.
+    /// Returns the first refusal for a blocking precheck problem, a loss of data or snapshots, or a backup or block job.
+    ///
+    /// The scheduler avoids the problems that it knows. It doesn't know one if the policy is `pacemaker`, or if an earlier
+    /// version of `systoled` has found it.
     public Optional<String> precheckRefusal() {
         return Optional.of(problems().stream().filter(MigrationProblem::blocks).toList())
                 .filter(it -> !it.isEmpty())

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /// The request for the first step of `systole remove`. It begins a [ResourceRelease], which leaves the guest running. With
 /// `isStopping` it stops the VM instead, but not the VM's dependants. The VM is stopped while it is still configured, because the
-/// stop of a removed resource has only the default timeout.
+/// stop of a removed resource has only the default timeout. `RemoveCommand` takes the later steps, such as erasing
+/// histories.
 public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
     @Override
     public List<String> resources() {
@@ -82,6 +83,8 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
         return CibValues.withOption(document, CibValues.REASON, reason);
     }
 
+    /// If the VM is no longer configured, an earlier `systole remove` has made this change, and only its later steps
+    /// remain.
     @Override
     public Optional<String> objection(Element document) {
         return ResourceSettings.find(document, vm).isEmpty()

@@ -22,13 +22,13 @@ public final class ReviewBuilder {
     private final Map<String, ResourceTracker> trackers = new TreeMap<>(NaturalOrder.INSTANCE);
     private final List<PastInterruption> ended = new ArrayList<>();
     private final Instant from;
-    private PastPlan last;
+    private PastPlan lastPlan;
     private int decisions = 1;
 
     public ReviewBuilder(SavedInput first) {
         from = first.at();
         operations.start(first.document(), first.at());
-        last = new PastPlan(first);
+        lastPlan = new PastPlan(first);
         addResources(first.document());
         follow(first, /* isAfterGap= */ false);
     }
@@ -48,7 +48,7 @@ public final class ReviewBuilder {
         var all = new ArrayList<>(ended);
         trackers.values()
                 .forEach(tracker ->
-                        tracker.open().or(() -> tracker.plannedBy(last)).ifPresent(all::add));
+                        tracker.open().or(() -> tracker.plannedBy(lastPlan)).ifPresent(all::add));
         all.sort(
                 Comparator.comparing(PastInterruption::began)
                         .thenComparing(PastInterruption::resource, NaturalOrder.INSTANCE));
@@ -57,18 +57,18 @@ public final class ReviewBuilder {
                         .filter(it -> it.getValue().hasRun())
                         .map(Map.Entry::getKey)
                         .toList();
-        return new Review(from, last.input().at(), decisions, resources, all);
+        return new Review(from, lastPlan.input().at(), decisions, resources, all);
     }
 
     /// Passes the input, with the operations that are new in it, to the tracker of each resource. A tracker has an *open*
     /// interruption while its resource is down, and adds it to `ended` when the resource is back.
     private void follow(SavedInput input, boolean isAfterGap) {
-        if (!CibValues.hasSameConfiguration(last.input().document(), input.document()))
+        if (!CibValues.hasSameConfiguration(lastPlan.input().document(), input.document()))
             addResources(input.document());
         var histories = new Histories(input.document());
         var step =
                 new ResourceTracker.Step(
-                        last,
+                        lastPlan,
                         input,
                         histories,
                         isAfterGap,
@@ -83,7 +83,7 @@ public final class ReviewBuilder {
             tracker.follow(step);
             tracker.open().ifPresent(it -> down.put(resource, it.diagnosis()));
         });
-        last = last.followedBy(input, histories, down);
+        lastPlan = lastPlan.followedBy(input, histories, down);
     }
 
     /// Adds a tracker for each new primitive that is not cloned. Only the configuration is needed, so the status is not

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 
 /// The assessment of whether the other hosts can fence a host, for `status`, `doctor` and `fence status`.
 ///
@@ -152,24 +151,30 @@ public record HostFencing(
                 levels.isEmpty() ? devices.stream().map(List::of).toList() : levels) {
             Optional<FencingTrouble> trouble =
                     level.stream()
-                            .flatMap(device ->
-                                    devices.contains(device)
-                                            ? deviceFailure(snapshot, device, states)
-                                                    .or(() ->
-                                                            banProblem(
-                                                                    snapshot, host, device, bans))
-                                                    .stream()
-                                            : Stream.of(
-                                                    new FencingTrouble(
-                                                            device
-                                                                    + " of its fencing level can't reach it",
-                                                            "Correct the level or the device",
-                                                            NextStep.Known.FENCE_STATUS.with())))
+                            .flatMap(it -> problemOf(snapshot, host, it, devices, states, bans).stream())
                             .findFirst();
-            if (trouble.isEmpty()) return trouble;
+            if (trouble.isEmpty()) return Optional.empty();
             problems.add(trouble.get());
         }
         return Optional.of(problems.getFirst());
+    }
+
+    /// Returns why one device of a level can't fence the host: it does not reach the host, has failed, or is banned.
+    private static Optional<FencingTrouble> problemOf(
+            Snapshot snapshot,
+            NodeName host,
+            String device,
+            List<String> reaching,
+            List<PrimitiveState> states,
+            BiPredicate<String, NodeName> bans) {
+        if (!reaching.contains(device))
+            return Optional.of(
+                    new FencingTrouble(
+                            device + " of its fencing level can't reach it",
+                            "Correct the level or the device",
+                            NextStep.Known.FENCE_STATUS.with()));
+        return deviceFailure(snapshot, device, states)
+                .or(() -> banProblem(snapshot, host, device, bans));
     }
 
     /// Explains why no device reaches the host, and names a disabled device that is configured for the host.

@@ -66,9 +66,7 @@ public final class ImpactText {
         // List clone instances last: they stay only for the VMs that need them.
         for (HeldResource stay :
                 impact.stays().stream()
-                        .sorted(
-                                Comparator.comparing(it ->
-                                        !InstanceName.base(it.resource()).equals(it.resource())))
+                        .sorted(Comparator.comparing(ImpactText::isCloneInstance))
                         .toList()) {
             // A resource in doubt has been listed above.
             if (impact.doubts().stream().anyMatch(it -> it.resource().equals(stay.resource())))
@@ -77,6 +75,10 @@ public final class ImpactText {
             advise.accept("to move it", stay.resource());
         }
         return text.toString();
+    }
+
+    private static boolean isCloneInstance(HeldResource held) {
+        return !InstanceName.base(held.resource()).equals(held.resource());
     }
 
     /// Returns a summary such as `3 resources move live, 0 outages`.
@@ -98,16 +100,7 @@ public final class ImpactText {
         String end =
                 outage.promotedOn()
                         .map(it -> "; the promoted role moves to " + it)
-                        .or(() ->
-                                outage.to()
-                                        .map(to ->
-                                                " and starts again"
-                                                        + (to.equals(outage.from())
-                                                                        && outage.kind()
-                                                                                != InterruptionCause
-                                                                                        .ACTIVE_TWICE
-                                                                ? " there"
-                                                                : " on " + to)))
+                        .or(() -> outage.to().map(_ -> " and starts again" + whereItStarts(outage)))
                         .orElse(" and stays down");
         String begin =
                 switch (outage.kind()) {
@@ -116,5 +109,13 @@ public final class ImpactText {
                     default -> " stops on " + outage.from();
                 };
         return outage.resource() + begin + end;
+    }
+
+    /// Names the host of the new start. For a resource that was active twice, "there" would be ambiguous.
+    private static String whereItStarts(ResourceImpact.Outage outage) {
+        var to = outage.to().orElseThrow();
+        return to.equals(outage.from()) && outage.kind() != InterruptionCause.ACTIVE_TWICE
+                ? " there"
+                : " on " + to;
     }
 }

@@ -52,12 +52,13 @@ final class RemainingWork {
         addPending(cluster);
         var forecast = new TransitionForecast(cluster.schedule());
         for (Schedule plan : forecast) {
-            if (plan.graph().hasWork()) plan.graph().steps().forEach(this::add);
+            if (plan.graph().hasWork()) plan.graph().steps().forEach(this::addStep);
             if (concernsAll) break;
         }
         last = concernsAll ? forecast.first() : forecast.last();
-        // Nothing counts as settled if the simulation finds no work: the real cluster is then
-        // deleting histories. The same holds if operations stay pending in the simulation.
+        // Nothing counts as settled if the simulation does not come to rest, or ends with pending
+        // operations. Nor if it finds no busy resource: the real cluster is then deleting
+        // histories.
         concernsAll =
                 concernsAll
                         || last.graph().hasWork()
@@ -71,22 +72,23 @@ final class RemainingWork {
             if (!CibValues.isOnline(cluster.document(), new NodeName(host))) continue;
             for (var history : histories.on(host).entrySet())
                 for (HistoryEntry entry : history.getValue())
-                    if (ActiveOnHost.isPending(entry)) add(history.getKey(), entry.task(), host);
+                    if (ActiveOnHost.isPending(entry)) markBusy(history.getKey(), entry.task(), host);
         }
         for (PrimitiveState state : cluster.observe().primitives())
             if (state.pending().isPresent() && state.migration().route().isPresent())
                 migrating.add(state.id());
+        // A VM whose service is still awaited is as busy as one with a pending monitor.
         for (PrimitiveState state : cluster.observe().primitives())
-            state.serviceWait().ifPresent(it -> add(state.id(), Task.MONITOR, it.host().value()));
+            state.serviceWait().ifPresent(it -> markBusy(state.id(), Task.MONITOR, it.host().value()));
     }
 
-    private void add(Step step) {
+    private void addStep(Step step) {
         // A fencing, or a step that the controller performs itself, such as a shutdown, makes
         // everything busy.
         concernsAll |= step.kind() == Step.Kind.CLUSTER || step.isFencing();
         if (step.kind() != Step.Kind.RESOURCE) return;
         String resource = step.resource().orElseThrow().id();
-        add(resource, step.operation(), step.target().orElseThrow().name());
+        markBusy(resource, step.operation(), step.target().orElseThrow().name());
         step.router().ifPresent(hosts::add);
         hasQueuedMigration |=
                 step.operation().equals(Task.MIGRATE_TO)
@@ -95,7 +97,7 @@ final class RemainingWork {
 
     /// Marks the resource and the host as busy. A start or promotion makes all hosts busy: it may fail, and then the
     /// resource's former host may be needed again.
-    private void add(String resource, TaskName task, String host) {
+    private void markBusy(String resource, TaskName task, String host) {
         resources.add(InstanceName.base(resource));
         hosts.add(host);
         concernsAll |= task.equals(Task.START) || task.equals(Task.PROMOTE);

@@ -72,7 +72,7 @@ public final class VmResources {
     /// Returns the directory in which most other VMs have their definitions, ignoring those that the hypervisors manage.
     public String directory(Kind kind) {
         return commonest(
-                        others(kind)
+                        parametersOfOtherVms(kind)
                                 .map(it ->
                                         it.getOrDefault(kind.parameter, "")
                                                 .replaceFirst("/[^/]*$", ""))
@@ -83,7 +83,7 @@ public final class VmResources {
                 .orElse(kind.usualDirectory);
     }
 
-    private Stream<Map<String, String>> others(Kind kind) {
+    private Stream<Map<String, String>> parametersOfOtherVms(Kind kind) {
         return guests.stream().filter(it -> Kind.of(it.kind()) == kind).map(Guest::parameters);
     }
 
@@ -101,12 +101,12 @@ public final class VmResources {
         var parameters = new LinkedHashMap<>(Map.of(kind.parameter, vm.file()));
         parameters.putAll(vm.definition().parameters());
         parameters.putAll(
-                commonest(others(kind).map(VmResources::transport).filter(it -> !it.isEmpty()))
+                commonest(parametersOfOtherVms(kind).map(VmResources::transport).filter(it -> !it.isEmpty()))
                         .orElse(kind.usualTransport()));
         List<String> options =
-                others(kind).map(it -> it.getOrDefault("migrate_options", "")).distinct().toList();
-        // An empty value is not copied, nor are options that `doctor` warns of, or that belong to
-        // local disks.
+                parametersOfOtherVms(kind).map(it -> it.getOrDefault("migrate_options", "")).distinct().toList();
+        // The pattern's empty branch skips an empty value. `doctor` warns of post-copy and `--p2p`,
+        // and `--copy-storage` belongs to VMs with local disks.
         if (options.size() == 1
                 && !options.getFirst().matches("|.*(postcopy|--p2p|--copy-storage).*"))
             parameters.put("migrate_options", options.getFirst());
@@ -151,7 +151,7 @@ public final class VmResources {
         return Optional.of(Integer.toString(definition.cpus())).filter(_ -> name.equals("cpu"));
     }
 
-    /// Returns the CIB with the resource of the new VM, and with its constraints on its storage.
+    /// Returns the CIB with the resource of the new VM, the notes on its definition, and its constraints on its storage.
     public Element adding(Element document, NewVm vm) {
         String id = vm.id();
         var meta =
@@ -162,7 +162,7 @@ public final class VmResources {
         var utilization = new LinkedHashMap<String, String>();
         for (String name : utilizationNames())
             utilization(name, vm.definition()).ifPresent(it -> utilization.put(name, it));
-        // The timeout in seconds: enough to copy the memory three times over a gigabit link.
+        // 120 s, and 30 s per GiB: enough to copy the memory three times over a gigabit link.
         long migrationTimeout = 120 + 30 * (vm.definition().memory() / 1024);
         // Under some hypervisors a migration continues after its timeout, and that leaves the guest
         // frozen. They get a wider margin.
@@ -191,14 +191,9 @@ public final class VmResources {
                         .adding(block("meta_attributes", id, meta))
                         .adding(operations)
                         .adding(block("utilization", id, utilization));
-        return withStorage(
-                vm.notes()
-                        .in(
-                                CibValues.changingSection(
-                                        document, "resources", it -> it.adding(primitive)),
-                                id),
-                id,
-                vm.storage());
+        Element added =
+                CibValues.changingSection(document, "resources", it -> it.adding(primitive));
+        return withStorage(vm.notes().in(added, id), id, vm.storage());
     }
 
     private boolean hasDefaultStickiness() {

@@ -276,7 +276,8 @@ public final class MaintenanceRun {
         return withStatesReplaced(RunOptions.tolerating(document), State.PAUSED, State.WAITING);
     }
 
-    /// Skips all hosts that have not begun.
+    /// Skips all hosts that have not begun. The run is resumed first, so that paused hosts are `WAITING` and are skipped
+    /// too.
     public static Element aborted(Element document) {
         Element changed = resumed(document);
         for (var host : of(document).entrySet())
@@ -320,7 +321,7 @@ public final class MaintenanceRun {
             return Optional.of(RunOptions.pausingFor(paused(document), unhealthy))
                     .filter(_ -> view.allowsChange());
         Optional<NodeName> current = current(document);
-        if (current.isPresent()) return due(view, current.get());
+        if (current.isPresent()) return dueInTurn(view, current.get());
 
         if (of(document).values().stream().allMatch(State::isOver))
             return view.isSettled() ? moveAllBack(view) : Optional.empty();
@@ -381,8 +382,9 @@ public final class MaintenanceRun {
                 : Optional.of(LiveReturn.only(view.snapshot(), changed));
     }
 
-    /// Returns the CIB with the next state of the current host, if that is due.
-    private static Optional<Element> due(ClusterView view, NodeName host) {
+    /// Returns the CIB with the next state of the current host, if that is due. After a reboot, [LiveReturn] leaves out the
+    /// moves back that would interrupt a resource.
+    private static Optional<Element> dueInTurn(ClusterView view, NodeName host) {
         Element document = view.document();
         return switch (of(document).get(host)) {
             case DRAINING ->

@@ -68,10 +68,12 @@ public final class PendingChanges {
             boolean hasArrived =
                     Drain.movableOn(document, target).contains(resource)
                             && view.uncertainVms(resource).isEmpty();
-            // The rules for a host that is being refilled stay until all VMs have arrived.
-            if ((hasArrived
+            boolean isFinished =
+                    hasArrived
                             || isUnfit(view, resource, target)
-                            || TemporaryRule.isExpired(document, resource, view.now()))
+                            || TemporaryRule.isExpired(document, resource, view.now());
+            // The rules for a host that is being refilled stay until all VMs have arrived.
+            if (isFinished
                     && view.isSettled(resource)
                     && (!Drain.isReturning(document, target) || view.isSettled(target))
                     && view.allowsChange())
@@ -88,6 +90,7 @@ public final class PendingChanges {
 
     /// Whether the move has finally failed. `systole migrate` gets one attempt; a return after a drain gets `migration-attempts`.
     private static boolean hasFailed(ClusterView view, String resource, NodeName target) {
+        // Only failures since the rule was added count, and none if that time is unknown.
         Instant since = TemporaryRule.since(view.document(), resource).orElse(Instant.MAX);
         boolean isRetried = Drain.isReturning(view.document(), target);
         return view.parts(resource).stream()

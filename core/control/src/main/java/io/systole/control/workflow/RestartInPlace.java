@@ -83,7 +83,7 @@ public final class RestartInPlace {
                 .map(resource -> without(view.document(), resource::equals));
     }
 
-    /// Whether the stop has been lifted, and each kept resource has nothing more to do or a rule that has expired.
+    /// Whether the stop has been lifted, and each kept resource has a rule that has expired, or nothing more to do.
     private static boolean isOver(ClusterView view, String resource) {
         return !Restart.isStopping(view.document(), resource)
                 && rules(view.document(), resource::equals).stream()

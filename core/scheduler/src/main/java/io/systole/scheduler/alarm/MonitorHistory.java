@@ -88,7 +88,7 @@ record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
     }
 
     /// Whether the monitor has a result other than success. `NOT_CONNECTED` is no result: the executor on the node has
-    /// ended, which says nothing about the resource.
+    /// ended, which says nothing about the resource. An unknown status counts as no result, too.
     private static boolean hasFailed(HistoryEntry entry) {
         return !hasSucceeded(entry)
                 && switch (ExecutionStatus.of(entry.status()).orElse(ExecutionStatus.CANCELLED)) {

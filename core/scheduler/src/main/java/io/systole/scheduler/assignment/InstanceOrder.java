@@ -17,8 +17,9 @@ import java.util.Optional;
 /// Decides which instance of a clone (or container of a bundle) is placed first: the one that has most reason to stay
 /// where it is.
 ///
-/// The criteria and their sequence are Pacemaker's. An instance comes first if it is active on fewer nodes, is not
-/// banned from its node, has a higher priority, or is active at all. [#compareActive] decides the remaining ties.
+/// The criteria and their sequence are Pacemaker's. Of two active instances, the one on fewer nodes comes first. Next
+/// an instance comes first if it is not banned from its node, has a higher priority, or is active at all. [#compareActive]
+/// decides the remaining ties.
 ///
 /// Inactive instances all compare as equal, so this is no strict order; sort with `MergeSort` only.
 final class InstanceOrder implements Comparator<Resource> {
@@ -60,15 +61,15 @@ final class InstanceOrder implements Comparator<Resource> {
                 Boolean.compare(
                         context.builder.isUsable(b.node()), context.builder.isUsable(a.node()));
         if (byUsability != 0) return byUsability;
-        var parentA = parentScores(a);
-        var parentB = parentScores(b);
-        boolean knownA = parentA.isPresent() && parentA.get().has(a.node());
-        boolean knownB = parentB.isPresent() && parentB.get().has(b.node());
+        var parentScoresA = parentScores(a);
+        var parentScoresB = parentScores(b);
+        boolean knownA = parentScoresA.isPresent() && parentScoresA.get().has(a.node());
+        boolean knownB = parentScoresB.isPresent() && parentScoresB.get().has(b.node());
         if (!knownA && !knownB) return 0;
         if (knownA != knownB) return Boolean.compare(knownB, knownA);
         // The parent's counter is the number of its instances that the node has been given so far.
         int byCount =
-                Integer.compare(parentA.get().counter(a.node()), parentB.get().counter(b.node()));
+                Integer.compare(parentScoresA.get().counter(a.node()), parentScoresB.get().counter(b.node()));
         if (byCount != 0) return byCount;
         int byFailure = Boolean.compare(hasFailed(a.instance()), hasFailed(b.instance()));
         if (byFailure != 0) return byFailure;

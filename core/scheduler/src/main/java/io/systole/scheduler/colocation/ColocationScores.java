@@ -48,7 +48,7 @@ public final class ColocationScores {
         return calculation.effect(calculation.towards(colocation.primary()));
     }
 
-    /// As {@link #apply}, but treats a collective primary like a primitive without a node.
+    /// As [#apply], but treats a collective primary like a primitive without a node.
     public Effect applyAsPrimitive(Colocation colocation, Primitive dependent) {
         var calculation = new Calculation(colocation, dependent);
         return calculation.effect(calculation.towardsOne(colocation.primary()));
@@ -91,17 +91,17 @@ public final class ColocationScores {
         ///
         /// @param primary a primitive, or a collective that is treated like a primitive without a node
         Score towardsOne(Resource primary) {
-            Optional<Node> where =
+            Optional<Node> primaryNode =
                     primary instanceof Primitive primitive
                             ? placements.node(primitive)
                             : Optional.empty();
             return switch (ColocationEffect.of(colocation, dependent, primary, placements)) {
                 case NOTHING -> Score.ZERO;
                 case LOCATION -> {
-                    where.ifPresentOrElse(node -> addOrBan(primary, node), this::subtractFromAll);
+                    primaryNode.ifPresentOrElse(node -> addOrBan(primary, node), this::subtractFromAll);
                     yield Score.ZERO;
                 }
-                case ROLE -> adjustPromotionPriority(primary, where);
+                case ROLE -> adjustPromotionPriority(primary, primaryNode);
             };
         }
 
@@ -238,21 +238,21 @@ public final class ColocationScores {
         /// Changes the priority for promotion of a dependent that is already placed. In the primary's place it gains the
         /// score, or loses it if the colocation is for the unpromoted role. Elsewhere it loses INFINITY if it may only be
         /// promoted with the primary.
-        private Score adjustPromotionPriority(Resource primary, Optional<Node> where) {
+        private Score adjustPromotionPriority(Resource primary, Optional<Node> primaryNode) {
             var own = placements.node(dependent);
             if (own.isEmpty()) return Score.ZERO;
             boolean wrongRole =
                     colocation.primaryRole() != Role.UNKNOWN
-                            && where.isPresent()
+                            && primaryNode.isPresent()
                             && placements.nextRole(ColocationEffect.insideOf(primary))
                                     != colocation.primaryRole();
             if (wrongRole) return Score.ZERO;
             var ownPlace = places.value(dependent, own.get(), colocation.attribute());
-            var itsPlace =
-                    where.flatMap(node -> places.value(primary, node, colocation.attribute()));
+            var primaryPlace =
+                    primaryNode.flatMap(node -> places.value(primary, node, colocation.attribute()));
             boolean promoted = colocation.dependentRole() == Role.PROMOTED;
             Score gained;
-            if (SamePlace.isEqual(ownPlace, itsPlace)) {
+            if (SamePlace.isEqual(ownPlace, primaryPlace)) {
                 gained = colocation.dependentRole() == Role.UNPROMOTED ? score.negated() : score;
             } else if (score.isInfinity() && promoted) {
                 gained = score.negated();

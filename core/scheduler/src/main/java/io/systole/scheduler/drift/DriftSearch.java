@@ -79,8 +79,8 @@ final class DriftSearch {
         }
     }
 
-    /// Compares resources with `on-change=keep` on a node that is being drained. Pacemaker compares nothing on such a node, but a
-    /// migration would then use changed parameters that no change monitor has tested.
+    /// Compares resources with `on-change=keep` on a node that is in standby or shuts down. Pacemaker compares nothing
+    /// there, but a migration would then use changed parameters that no change monitor has tested.
     private void searchBeforeLeaving(Node node, ResourceHistory history) {
         for (Primitive resource : situation.knownAs(history.id()))
             if (keptChanges.mayKeep(resource) && situation.of(resource).active().contains(node))

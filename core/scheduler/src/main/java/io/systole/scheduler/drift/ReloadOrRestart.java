@@ -98,6 +98,7 @@ final class ReloadOrRestart {
         var digests = situation.digests();
         var result = digests.compare(resource, node, entry, rescheduled, address);
         if (result == Comparison.SAME) return false;
+        // Masked secrets always differ from the recorded ones, so they prove no change.
         if (secrets == Secrets.MASKED
                 && digests.isSameButForSecrets(resource, node, entry, address)) {
             secretChanges.add(new SecretChange(resource, node, entry));

@@ -41,7 +41,7 @@ final class DecidedPlan {
     final ConstraintIndex index;
     final EndlessWaits waits;
 
-    /// Primitives with an operation in progress, other than a monitor.
+    /// The primitives with an operation other than a monitor in progress, on a node that is online and clean.
     final List<Primitive> busy = new ArrayList<>();
 
     private final Map<String, ResourceChange> changes = new HashMap<>();
@@ -173,6 +173,7 @@ final class DecidedPlan {
         after.removeAll(analysis.fenced());
         var done = new HashSet<TaskName>();
         for (PlannedAction action : analysis.chosen(primitive)) {
+            // A pseudo start starts nothing. A pseudo stop does count, as when fencing implies it.
             if (waits.neverBegins(action) || (action.is(Task.START) && action.isPseudo())) continue;
             done.add(action.task());
             if (action.is(Task.STOP)) action.node().ifPresent(after::remove);
@@ -181,8 +182,8 @@ final class DecidedPlan {
         if (arrives) assignment.node(primitive).ifPresent(after::add);
         boolean wasPromoted = assignment.currentRole(primitive) == Role.PROMOTED;
         Role role = primitive.top().options().promotable() ? Role.UNPROMOTED : Role.STARTED;
-        if (done.contains(Task.PROMOTE) || (wasPromoted && !done.contains(Task.DEMOTE) && !arrives))
-            role = Role.PROMOTED;
+        boolean staysPromoted = wasPromoted && !done.contains(Task.DEMOTE) && !arrives;
+        if (done.contains(Task.PROMOTE) || staysPromoted) role = Role.PROMOTED;
         // A failure counts as recovered if the resource is demoted.
         boolean keepsRunning =
                 !after.isEmpty()

@@ -276,6 +276,7 @@ final class NodeObstacles {
                                         disk.defined(),
                                         disk.used())
                                 .asLeaf());
+            // A cheaper plan has given the resource's place on the node to other resources.
             if (ban.reason() instanceof BanReason.Displaced)
                 found.add(banned.causedBy(new RoomCauses(decided).newcomers(resource, node)));
             if (ban.reason() instanceof BanReason.Shutdown)
@@ -295,9 +296,11 @@ final class NodeObstacles {
     /// Explains a ban that comes from a colocation. A partner that the search has come from is skipped, because the
     /// explanation would be circular.
     private List<Cause> colocationCauses(Resource resource, Node node, Reason.Banned banned) {
-        // The source of the score part is the id of the colocation.
-        String id = banned.by().by();
-        boolean isDependent = banned.by().kind() == ScorePart.Kind.COLOCATION;
+        ScorePart part = banned.by();
+        // The part's source is the colocation. The kind PARTNER would mean that a dependent has
+        // passed the points on to this resource.
+        String id = part.by();
+        boolean isDependent = part.kind() == ScorePart.Kind.COLOCATION;
         var found = new ArrayList<Cause>();
         boolean leadsBack = false;
         for (Colocation colocation :
@@ -320,29 +323,29 @@ final class NodeObstacles {
     List<Cause> primary(Resource resource, Node node, Colocation colocation) {
         Resource partner = colocation.primary();
         String name = resource.plainName();
-        String other = partner.plainName();
+        String partnerName = partner.plainName();
         // Only the roles promoted and unpromoted restrict which instances count.
         var role = Optional.of(colocation.primaryRole()).filter(it -> it.above(Role.STARTED));
-        var bond = ResourceLink.of(colocation);
+        var link = ResourceLink.of(colocation);
         boolean apart = colocation.score().isNegative();
-        var where = new LinkedHashSet<Node>();
+        var partnerNodes = new LinkedHashSet<Node>();
         var parts = partner.primitives();
         // A colocation with a group needs the whole group, so the node of the last member counts.
         boolean needsAll = partner instanceof Group && !apart && !parts.isEmpty();
         for (Primitive part : needsAll ? List.of(parts.getLast()) : parts)
             if (role.isEmpty() || role.get() == assignment.nextRole(part))
-                host(part).ifPresent(where::add);
+                host(part).ifPresent(partnerNodes::add);
         // The colocation is met if the partner is on the node, or for a negative one if it is not.
-        if (apart != where.contains(node)) return List.of();
-        if (apart) return List.of(new Reason.PartnerThere(name, node.name(), other, bond).asLeaf());
+        if (apart != partnerNodes.contains(node)) return List.of();
+        if (apart) return List.of(new Reason.PartnerThere(name, node.name(), partnerName, link).asLeaf());
         // If an instance of a promotable partner is on the node, its role is the obstacle.
         // Otherwise the obstacle is whatever keeps the partner off the node.
         var there = parts.stream().filter(it -> host(it).equals(Optional.of(node)));
         var instance = there.filter(it -> it.top().options().promotable()).findFirst();
         var why = instance.map(search::role).orElseGet(() -> of(NamedInstances.of(partner), node));
-        var nodes = DecidedPlan.names(where);
+        var nodes = DecidedPlan.names(partnerNodes);
         return List.of(
-                new Reason.PartnerElsewhere(name, node.name(), other, bond, role, nodes)
+                new Reason.PartnerElsewhere(name, node.name(), partnerName, link, role, nodes)
                         .causedBy(why));
     }
 
@@ -381,35 +384,24 @@ final class NodeObstacles {
     /// mere preference, that the resource was placed before the scores changed, or that a tie was broken.
     private Optional<Cause> compare(Primitive primitive, Node node, boolean hasOtherObstacle) {
         var scores = assignment.scores(primitive);
-        Node other = assignment.node(primitive).orElse(node);
-        if (other == node || !scores.has(node)) return Optional.empty();
+        Node chosen = assignment.node(primitive).orElse(node);
+        if (chosen == node || !scores.has(node)) return Optional.empty();
         String name = primitive.plainName();
         var partsHere =
                 ScorePart.of(scores, node).stream()
                         .filter(it -> !it.points().isMinusInfinity())
                         .toList();
         Score here = scores.of(node).isMinusInfinity() ? ScorePart.sum(partsHere) : scores.of(node);
-        Score there = scores.of(other);
+        Score there = scores.of(chosen);
         if (here.compareTo(there) < 0) {
-            var partsThere = ScorePart.of(scores, other);
-            var why = new ArrayList<>(originsOfPoints(primitive, partsThere, other));
-            why.addAll(
-                    origins
-                            .of(
-                                    partsHere.stream()
-                                            .filter(it -> isInferior(it, partsThere))
-                                            .toList(),
-                                    node)
-                            .stream()
-                            .filter(it ->
-                                    it.reason() instanceof Reason.Rule
-                                            || it.reason() instanceof Reason.Attribute)
-                            .toList());
+            var partsThere = ScorePart.of(scores, chosen);
+            var why = new ArrayList<>(originsOfPoints(primitive, partsThere, chosen));
+            why.addAll(rulesBehindLowerScore(node, partsHere, partsThere));
             return Optional.of(
                     new Reason.Outweighed(
                                     name,
                                     node.name(),
-                                    other.name(),
+                                    chosen.name(),
                                     here,
                                     there,
                                     partsHere,
@@ -417,6 +409,7 @@ final class NodeObstacles {
                             .causedBy(why));
         }
         if (hasOtherObstacle || scores.of(node).isMinusInfinity()) return Optional.empty();
+        // On a tie, a skipped move explains only the node that was its target.
         var skipped =
                 decided.skippedMove(primitive)
                         .filter(it -> !here.equals(there) || it.node().equals(node.name()));
@@ -429,8 +422,8 @@ final class NodeObstacles {
                                     ScorePart.positiveConstraints(scores, node))
                             .asLeaf());
         if (!here.equals(there))
-            return Optional.of(new Reason.PlacedEarlier(name, other.name()).asLeaf());
-        var by = tieBreak(primitive, other);
+            return Optional.of(new Reason.PlacedEarlier(name, chosen.name()).asLeaf());
+        var by = tieBreak(primitive, chosen);
         boolean isBoundByStickiness =
                 by == Reason.TieBreak.STAYS
                         && Score.of(primitive.options().stickiness()).isInfinity();
@@ -439,7 +432,18 @@ final class NodeObstacles {
                         ? OwnCauses.setting(primitive, "resource-stickiness")
                         : List.of();
         return Optional.of(
-                new Reason.Tied(name, node.name(), other.name(), there, by).causedBy(why));
+                new Reason.Tied(name, node.name(), chosen.name(), there, by).causedBy(why));
+    }
+
+    /// Returns the rules and attributes that give `node` fewer points than the chosen node.
+    private List<Cause> rulesBehindLowerScore(
+            Node node, List<ScorePart> partsHere, List<ScorePart> partsThere) {
+        var inferior = partsHere.stream().filter(it -> isInferior(it, partsThere)).toList();
+        return origins.of(inferior, node).stream()
+                .filter(it ->
+                        it.reason() instanceof Reason.Rule
+                                || it.reason() instanceof Reason.Attribute)
+                .toList();
     }
 
     /// Whether the part is negative, or its source, such as a location, gives the other node more points.
@@ -474,8 +478,8 @@ final class NodeObstacles {
         return found;
     }
 
-    private Reason.TieBreak tieBreak(Primitive primitive, Node other) {
-        if (decided.situation.currentNode(primitive).equals(Optional.of(other)))
+    private Reason.TieBreak tieBreak(Primitive primitive, Node chosen) {
+        if (decided.situation.currentNode(primitive).equals(Optional.of(chosen)))
             return Reason.TieBreak.STAYS;
         return switch (decided.inventory.options().placement()) {
             case MINIMAL -> Reason.TieBreak.NAME;

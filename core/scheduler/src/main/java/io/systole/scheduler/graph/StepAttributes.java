@@ -131,15 +131,12 @@ final class StepAttributes {
                 .meta("remote-node")
                 .ifPresent(
                         guest -> putMeta(attributes, "remote_node", guest, /* overwrite= */ true));
-        launcherOf(primitive)
+        primitive
+                .launcher()
                 .ifPresent(launcher ->
                         putMeta(attributes, "container", launcher.id(), /* overwrite= */ true));
         externalAddress(primitive)
                 .ifPresent(address -> attributes.put("pcmk_external_ip", address));
-    }
-
-    private static Optional<Primitive> launcherOf(Primitive primitive) {
-        return primitive.launcher();
     }
 
     /// Returns the IP address of the bundle's replica in which the primitive runs, if there is one.

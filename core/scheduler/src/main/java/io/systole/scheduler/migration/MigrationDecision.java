@@ -74,7 +74,7 @@ public final class MigrationDecision {
         var source = assignment.of(from);
         if (source.unclean() && !source.isBeingEvacuated())
             return Optional.of(Hindrance.SOURCE_UNCLEAN);
-        if (assignment.of(to).unclean() && !isUnderWay(activity, to))
+        if (assignment.of(to).unclean() && !isArrivingOnEvacuatedNode(activity, to))
             return Optional.of(Hindrance.TARGET_UNCLEAN);
         return Optional.empty();
     }
@@ -95,7 +95,7 @@ public final class MigrationDecision {
     }
 
     /// A migration that is already under way to a node is finished before that node is evacuated and fenced.
-    private boolean isUnderWay(ResourceActivity activity, Node to) {
+    private boolean isArrivingOnEvacuatedNode(ResourceActivity activity, Node to) {
         return assignment.of(to).isBeingEvacuated()
                 && activity.halfDone().filter(move -> move.target() == to).isPresent();
     }

@@ -46,9 +46,9 @@ public final class MigrationHistoryCleanup {
             PlanDraft draft, ProbeScope probeScope, Primitive resource) {
         Situation situation = probeScope.situation();
         var activity = situation.of(resource);
-        // The histories are still needed while anything about the resource is open: the check of
-        // changed parameters, the recording of a failed service check, an operation, a migration,
-        // or a backoff.
+        // The histories are still needed while anything about the resource is open. In the order of
+        // the tests after `managed`: the check of changed parameters, the recording of a failed
+        // service check, an operation, a migration that decides the node, or a backoff.
         boolean isSettled =
                 activity.managed()
                         && activity.change().doubt().isEmpty()
@@ -69,6 +69,7 @@ public final class MigrationHistoryCleanup {
         if (nodes.stream().allMatch(node -> probeScope.isProbed(resource, node)))
             for (Node node : nodes)
                 actions.add(draft.obtain(resource, Task.DELETE, node, Necessity.REQUIRED));
+        // A reminder is a monitor that only passes the current parameters to the resource's host.
         remembered.planReminder(draft, actions).ifPresent(actions::add);
         return actions;
     }
@@ -79,20 +80,20 @@ public final class MigrationHistoryCleanup {
             Situation situation,
             List<OperationHistory> histories,
             List<Node> withFormerParameters) {
-        boolean isOutdated = !withFormerParameters.isEmpty();
+        boolean isMisleading = !withFormerParameters.isEmpty();
         var nodes = new LinkedHashSet<>(withFormerParameters);
         for (OperationHistory history : histories) {
             if (!hasMigration(history)) continue;
             nodes.add(history.node());
             nodes.addAll(targetsWithWrongFailureCount(history, histories));
-            isOutdated |=
+            isMisleading |=
                     hasBrokenMigration(history.entries()) || isArrivalMissing(history, histories);
         }
         boolean canAllDelete =
                 nodes.stream()
                         .map(situation::of)
                         .allMatch(node -> node.online() && node.isClean() && !node.pending());
-        return isOutdated && canAllDelete ? List.copyOf(nodes) : List.of();
+        return isMisleading && canAllDelete ? List.copyOf(nodes) : List.of();
     }
 
     /// Returns the target of an aborted migration, if its probe was planned before the report of the abort arrived. An

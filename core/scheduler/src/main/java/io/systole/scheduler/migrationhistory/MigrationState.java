@@ -197,7 +197,7 @@ public sealed interface MigrationState {
         return isInDoubt() || this instanceof GivenUp;
     }
 
-    /// Returns the nodes on which the resource may run while it is in doubt, apart from [#node].
+    /// Returns the nodes on which the resource may run while it is in doubt. They may or may not include [#node].
     default List<Node> possibleNodes() {
         return switch (this) {
             case StillCopying it -> List.of(it.source(), it.target());

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 
 /// Finds the resources that a resource needs in order to keep running, from mandatory symmetric orderings, mandatory colocations,
 /// and its place in a group. `on-move=keep` removes a need, unless it is a colocation with a clone.
+///
+/// Of the mandatory orderings, only the symmetric ones have `Force.MANDATORY`.
 public final class Needs {
     private final Constraints constraints;
 
@@ -100,7 +102,8 @@ public final class Needs {
 
     /// Whether the colocation forces the dependant onto the very node of the primary: it is mandatory, and compares node
     /// names (`#uname`) and no other attribute. It must be configured (*explicit*), not implied by a group or container. A
-    /// primary that starts after the dependant is no need, because the dependant comes up without it.
+    /// primary that starts after the dependant is no need, because the dependant comes up without it. A colocation with the
+    /// unpromoted role is left out: a [Need] can require only that a resource runs, or that it is promoted.
     private boolean isNeed(Colocation rule, Primitive dependant) {
         return rule.explicit()
                 && rule.score().isInfinity()

@@ -33,7 +33,7 @@ final class ColocationBlocking {
 
     /// If a start or promotion is impossible, makes it impossible for all dependents with a mandatory colocation, too.
     ///
-    /// @param propagation passes each change along the orders, once it is running
+    /// @param propagation passes the changes along the orders, but only if it has begun already
     void spread(Action action, RequirementPropagation propagation) {
         boolean comesUp = action.is(Task.START) || action.is(Task.PROMOTE);
         if (!comesUp || action.isRunnable() || action.resource().isEmpty()) return;
@@ -71,15 +71,19 @@ final class ColocationBlocking {
                 && (situation.of(primary).blocked()
                         || Collections.disjoint(
                                 situation.of(primary).active(), situation.of(primitive).active()))
-                && assignment
-                        .node(primitive)
-                        .map(List::of)
-                        .filter(situation.of(primitive).active()::equals)
-                        .isPresent();
+                && staysOnItsNode(primitive);
     }
 
-    /// Makes the dependent's actions unrunnable, and then those of its children. A group or clone blocks its own
-    /// dependents only when all its children are blocked, so the last child is named as their reason.
+    private boolean staysOnItsNode(Primitive primitive) {
+        return assignment
+                .node(primitive)
+                .map(List::of)
+                .filter(situation.of(primitive).active()::equals)
+                .isPresent();
+    }
+
+    /// Makes the dependent's actions unrunnable, and then those of its children. Each blocked action is [#spread] in
+    /// turn. The dependents of a group or clone are blocked only once all its children are ([#someChildCan]).
     ///
     /// Until [RequirementPropagation] has begun, the change is not passed along the orders. So the reported reason is the
     /// colocation, not an order.

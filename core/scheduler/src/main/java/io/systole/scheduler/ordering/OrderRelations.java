@@ -21,7 +21,7 @@ import java.util.Optional;
 /// of a resource with a given task.
 record OrderRelations(PlanDraft draft, Assignment assignment) {
     void apply(ActionOrder order) {
-        // An earlier action without a resource, such as a fencing, needs no look-up.
+        // Only a `first` with a resource can need a placeholder. A fencing, for example, has none.
         if (order.first().resource().isPresent()) {
             for (Action first : firsts(order, order.first().resource().get()))
                 relateThens(first, order);
@@ -55,23 +55,25 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
         OrderFlags flags = order.flags();
         // The stop of a migration's leftover (`abortsMigration`) must not make the start of its own
         // resource required, because the resource runs elsewhere.
-        boolean cleanUp =
+        boolean isOwnLeftoverStop =
                 first.abortsMigration()
                         && order.then().resource().filter(first::belongsTo).isPresent();
-        if (cleanUp) flags = flags.without(OrderFlag.PULLS_THEN);
+        if (isOwnLeftoverStop) flags = flags.without(OrderFlag.PULLS_THEN);
         for (Action then : matching(order.then()))
             draft.relate(first, then, flagsWithCleanUp(first, then, flags));
     }
 
-    /// Adjusts the flags of an order between two different resources, if one action is the stop of a migration's leftover.
-    /// Such a stop interrupts nothing. So as `then` it does not wait for the stops of the resource's dependants. As `first`
-    /// it only delays the later action, such as the stop of the VM's storage.
+    /// Adjusts the flags of an order between two different resources, if one action is a stop that [Action#cleansUp]: it
+    /// removes a migration's leftover, and interrupts nothing.
+    ///
+    /// As `then`, such a stop does not wait for the stops of the resource's dependants. As `first`, it only delays the
+    /// later action, such as the stop of the VM's storage.
     private static OrderFlags flagsWithCleanUp(Action first, Action then, OrderFlags flags) {
-        boolean ofOthers =
+        boolean areOfDifferentResources =
                 first.resource().isPresent()
                         && then.resource().isPresent()
                         && !first.isOfSameResourceAs(then);
-        if (!ofOthers) return flags;
+        if (!areOfDifferentResources) return flags;
         if (then.cleansUp()) return OrderFlags.NONE;
         return first.cleansUp() ? OrderFlags.of(OrderFlag.PLAIN) : flags;
     }

@@ -230,9 +230,9 @@ public final class Probes {
         probe.require(); // probes are allowed even for unmanaged resources
         fencingRequests.unfenceBefore(probe, Necessity.REQUIRED);
         boolean active = situation.of(resource).active().contains(node);
-        // The expected exit code is 7 for "not running", 8 for "promoted", and otherwise 0. An
-        // agent that can't see its guest is expected to answer 7: an unexpected result would
-        // replace the failed migrate_from, the only record that survives a rewrite of the history.
+        // The expected exit code is 7 for "not running", 8 for "promoted", and otherwise 0. With
+        // `isOutOfSight` the agent can't see its running guest, so 7 is expected: an unexpected
+        // result would replace the failed migrate_from, the only record that survives a rewrite.
         if (!active || situation.of(resource).migration().isOutOfSight())
             probe.setMeta("op_target_rc", "7");
         else if (assignment.currentRole(resource) == Role.PROMOTED)

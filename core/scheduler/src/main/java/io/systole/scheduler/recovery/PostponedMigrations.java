@@ -49,16 +49,16 @@ public final class PostponedMigrations {
                 wasMigratingLately()
                         ? anyWork
                         : urgent.first(/* except= */ urgent.possiblyEndless());
-        Function<Primitive, Optional<UrgentWork>> work =
+        Function<Primitive, Optional<UrgentWork>> givesWayTo =
                 vm -> isRequested(vm) ? workForRequests : anyWork;
-        Set<PlannedAction> needed = urgent.withInputs();
-        var unneeded =
+        Set<PlannedAction> urgentOrAwaited = urgent.withInputs();
+        var notAwaited =
                 migrating.stream()
                         .filter(vm ->
                                 analysis.chosen(vm).stream()
                                         .noneMatch(it ->
-                                                it.is(Task.MIGRATE_TO) && needed.contains(it)));
-        return Stream.of(holds(withQueued(), work), holds(unneeded, work))
+                                                it.is(Task.MIGRATE_TO) && urgentOrAwaited.contains(it)));
+        return Stream.of(holds(withQueued(), givesWayTo), holds(notAwaited, givesWayTo))
                 .filter(it -> !it.isEmpty())
                 .distinct()
                 .toList();

@@ -50,12 +50,12 @@ public final class MonitorRetries {
                             failure.resource(), Task.MONITOR, wanted.interval(), failure.node());
             monitor.setMeta(MonitorRetry.META, Integer.toString(wanted.note().code()));
             monitor.setMeta("op_target_rc", Integer.toString(wanted.expectedExitCode()));
-            // A monitor with `interval-origin` would wait for its next scheduled time. While the
-            // failure is in the history, only a later success refutes it, so the monitor must not
-            // wait: it runs at once, or after the pause if it repeats the failed check.
-            boolean leavesNoFailure =
-                    !failure.isOpen() && (clearing.isPresent() || failure.failures().isEmpty());
-            if (!leavesNoFailure || !monitor.meta().containsKey("interval-origin")) {
+            // While the failure stays in the history, only a later success refutes it. So the
+            // monitor runs at once, or after the pause if it repeats the failed check. Otherwise a
+            // monitor with `interval-origin` may wait for its next scheduled time.
+            boolean failureStays =
+                    failure.isOpen() || (clearing.isEmpty() && !failure.failures().isEmpty());
+            if (failureStays || !monitor.meta().containsKey("interval-origin")) {
                 monitor.setMeta(
                         "start-delay", Long.toString(failure.isOpen() ? PAUSE.toMillis() : 0));
                 // After an unexpected result the monitor would stay recorded as pending.

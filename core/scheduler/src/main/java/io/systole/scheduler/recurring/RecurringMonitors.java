@@ -62,7 +62,7 @@ public final class RecurringMonitors {
         if (assignment.isBlocked(resource) || situation.of(resource).maintenance()) return;
         if (awaitsChangeCheck(resource)) return;
         Optional<Action> start = startOf(resource);
-        for (OperationDefinition operation : wanted(resource)) {
+        for (OperationDefinition operation : recurringOperations(resource)) {
             Role role = operation.attribute("role").map(Role::parse).orElse(Role.UNKNOWN);
             if (start.isPresent() && role != Role.STOPPED)
                 planWhileActive(resource, operation, role, start.get());
@@ -95,7 +95,7 @@ public final class RecurringMonitors {
     }
 
     /// Returns the enabled operations that can recur, except those that are defined twice with the same interval.
-    private static Iterable<OperationDefinition> wanted(Primitive resource) {
+    private static Iterable<OperationDefinition> recurringOperations(Primitive resource) {
         var seen = new HashSet<String>();
         var duplicates = new HashSet<String>();
         for (OperationDefinition operation : resource.operations()) {
@@ -137,8 +137,8 @@ public final class RecurringMonitors {
         // An operation that is already active keeps running, unless the resource restarts.
         boolean isAlreadyActive =
                 start.isOptional() && existing.isPresent() && !existing.get().isRescheduled();
-        boolean matches = role == Role.UNKNOWN ? nextRole != Role.PROMOTED : nextRole == role;
-        if (!matches) {
+        boolean isForNextRole = role == Role.UNKNOWN ? nextRole != Role.PROMOTED : nextRole == role;
+        if (!isForNextRole) {
             if (isAlreadyActive && !isOnlyFailure(resource, operation, node))
                 cancelForRole(resource, operation, node, nextRole);
             return;

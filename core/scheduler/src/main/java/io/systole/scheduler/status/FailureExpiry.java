@@ -36,7 +36,7 @@ final class FailureExpiry {
         if (counts.isBlockingMigration(resource, node.node, entry)) return false;
         boolean expired = false;
         int unexpiredFailures = 0;
-        var judged = Optional.of(entry);
+        var thisEntry = Optional.of(entry);
         long timeout = counts.timeout(resource);
         boolean reconnects = resource.options().reconnectInterval().isPresent();
 
@@ -44,7 +44,7 @@ final class FailureExpiry {
             long now = builder.inventoryBuilder.now().getEpochSecond();
             boolean old = now >= entry.lastChange() + timeout;
             if (old && !(reconnects && awaitsFencing(resource, entry))) expired = true;
-            var count = counts.effective(resource, node.node, judged);
+            var count = counts.effective(resource, node.node, thisEntry);
             unexpiredFailures = count.failures();
             // Have the scheduler run again just after the fail count expires.
             long endOfCount = count.lastFailure() + timeout + 1;
@@ -53,9 +53,9 @@ final class FailureExpiry {
         }
 
         Optional<String> reasonToClear = Optional.empty();
-        // The fail count expires as a whole, after its latest failure. Until then an old entry
-        // still counts.
-        if (expired && counts.raw(resource, node.node, judged).failures() > 0) {
+        // The raw count includes expired failures. It expires as a whole, after its latest failure,
+        // and until then an old entry still counts.
+        if (expired && counts.raw(resource, node.node, thisEntry).failures() > 0) {
             if (unexpiredFailures == 0) reasonToClear = Optional.of("it expired");
             else expired = false;
         } else if (expired && entry.isLastFailure() && reconnects) {
@@ -79,7 +79,8 @@ final class FailureExpiry {
     /// Whether the entry is a failed start or monitor, and the resource's parameters have changed since.
     private boolean isCauseChanged(Primitive resource, Node node, HistoryEntry entry) {
         // An arrival monitor is the check after a migration. Its digest includes its check level,
-        // so it never matches, and the failure would be cleared at once.
+        // so it never matches, and a failure that is to stay as an alert
+        // (`on-migration-check-fail=alert`) would be cleared at once.
         if (!entry.isLastFailure() || isAlertOnlyArrivalMonitor(resource, entry)) return false;
         if (!entry.task().equals(Task.START) && !entry.task().equals(Task.MONITOR)) return false;
         // The parameters of a bundle's connection may include the address of its container's host,

@@ -66,7 +66,7 @@ final class HistoryReader {
         var activity = builder.of(resource);
         if (hasShutdownLocks) readLock(activity, resource, node.node, history);
 
-        Role before = activity.role;
+        Role roleOnOtherNodes = activity.role;
         if (history.isOnlyAbsence() && isUneventful(resource, node))
             readAbsence(resource, node, history);
         else replay(resource, node, history);
@@ -74,11 +74,12 @@ final class HistoryReader {
                 .read(node.node.name(), history.entries(), builder.inventoryBuilder.cib().root());
         activity.limitNextRole();
         // The resource's role is the highest that it has on any node.
-        if (before.above(activity.role)) activity.role = before;
+        if (roleOnOtherNodes.above(activity.role)) activity.role = roleOnOtherNodes;
         return isRemovedWithLauncher;
     }
 
-    /// Whether the resource has neither a migration nor a failure on any node, and this node has no fail counts.
+    /// Whether the resource is no anonymous instance, has neither a migration nor a failure on any node, and this node has
+    /// no fail counts. Only then can [#readAbsence] replace the replay.
     private boolean isUneventful(Primitive resource, NodeConditionBuilder node) {
         return resource.isUnique()
                 && context.status().isUneventful(resource.id())
@@ -103,13 +104,13 @@ final class HistoryReader {
         var activity = builder.of(resource);
         activity.role = Role.UNKNOWN;
         var entries = HistoryOrder.sorted(context.migrations().withoutObsolete(history.entries()));
-        Optional<InconclusiveChange> doubt = Optional.empty();
+        Optional<InconclusiveChange> inconclusive = Optional.empty();
         // With `on-change=keep`, a change monitor tests changed parameters instead of a restart.
         if (ChangeMonitor.isAmong(entries)) {
             entries = ChangeMonitor.withoutOutdated(entries);
-            doubt = InconclusiveChange.read(builder.inventoryBuilder, resource, node.node, entries);
-            if (doubt.isPresent()) activity.changeDoubt = doubt;
-            entries = InconclusiveChange.counted(entries, doubt.isPresent());
+            inconclusive = InconclusiveChange.read(builder.inventoryBuilder, resource, node.node, entries);
+            if (inconclusive.isPresent()) activity.changeDoubt = inconclusive;
+            entries = InconclusiveChange.counted(entries, inconclusive.isPresent());
         }
         if (builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES))
             entries = HistoryOrder.withLateFailureLast(entries);
@@ -143,13 +144,22 @@ final class HistoryReader {
                 node,
                 context.migrations().apply(resource, node, replay.strategy()),
                 replay.lastFailureAt());
-        // The rest records what a change of parameters has led to: a probe may have missed the
-        // resource, the change was kept without a restart, or the agent can't find the resource.
+        noteEffectsOfChange(resource, node, entries, inconclusive.isPresent());
+    }
+
+    /// Records what a change of parameters has led to: a probe may have missed the resource, the change was kept without a
+    /// restart, or the agent can't find the resource.
+    private void noteEffectsOfChange(
+            Primitive resource,
+            NodeConditionBuilder node,
+            List<HistoryEntry> entries,
+            boolean isInconclusive) {
+        var activity = builder.of(resource);
         if (activity.role == Role.STOPPED && ChangeMonitor.mayHaveMissed(entries))
             misses.add(new Miss(resource, node, entries.getLast()));
         if (activity.role.above(Role.STOPPED) && !entries.isEmpty())
             activity.keptAfterChange |= entries.getLast().isAfterKeptChange();
-        activity.missedAfterChange |= doubt.isPresent() || ChangeMonitor.isDenied(entries);
+        activity.missedAfterChange |= isInconclusive || ChangeMonitor.isDenied(entries);
     }
 
     /// Records the unconfirmed failure, and takes it out of the fail counts. Monitors that are to be repeated are recorded
@@ -180,14 +190,15 @@ final class HistoryReader {
     }
 
     /// Recovers each resource that no node has found with its changed parameters. The resource may still run with the former
-    /// parameters, so it is stopped on each node whose probe has missed it. Call this when all else is known.
+    /// parameters, so it is stopped on each node whose probe has missed it. Call this once the state of all nodes and
+    /// resources is known.
     void recoverMissed() {
-        var lost =
+        var foundNowhere =
                 misses.stream()
                         .filter(it ->
                                 builder.of(it.resource()).active.isEmpty() && it.node().isClean())
                         .toList();
-        for (Miss miss : lost) {
+        for (Miss miss : foundNowhere) {
             var activity = builder.of(miss.resource());
             activity.role = activity.activeRole();
             activity.failToStop();
@@ -196,7 +207,8 @@ final class HistoryReader {
         }
     }
 
-    /// A node that must be fenced can't repeat a monitor, so its unconfirmed failures count. Call this when all else is known.
+    /// A node that must be fenced can't repeat a monitor, so its unconfirmed failures count. Call this once it is known
+    /// which nodes are unclean.
     void confirmFailuresOnUncleanNodes() {
         for (UnconfirmedFailure unconfirmed : builder.unconfirmedFailures)
             if (unconfirmed.isOpen() && builder.of(unconfirmed.node()).unclean)

@@ -65,7 +65,7 @@ final class HistoryResolver {
     Optional<Primitive> resourceOf(ResourceHistory history, NodeConditionBuilder node) {
         String id = history.id();
         // A history may name an anonymous instance without a number, or with one that no
-        // configured instance has.
+        // configured instance has. Instance 0 then only leads to the clone; see `instanceFor`.
         var found =
                 find(id).or(() ->
                         builder.inventoryBuilder
@@ -165,28 +165,28 @@ final class HistoryResolver {
     /// instance that is on no node. A migrating instance is reserved for the other end of its migration, and so comes last.
     /// Returns empty if the node already runs the resource in another instance; the caller then adds a new instance.
     private Optional<Primitive> choose(Clone clone, String base, NodeConditionBuilder node) {
-        Optional<Primitive> candidate = Optional.empty();
+        Optional<Primitive> free = Optional.empty();
         Optional<Primitive> reserved = Optional.empty();
-        boolean duplicate = false;
+        boolean isAlreadyActiveHere = false;
         for (Resource instance : clone.children()) {
             var where = whereIs(instance);
             if (where.isEmpty()) {
-                if (candidate.isPresent() || duplicate || builder.of(instance).blocked) continue;
+                if (free.isPresent() || isAlreadyActiveHere || builder.of(instance).blocked) continue;
                 var member = member(instance, base);
                 if (isReservedForMigration(instance)) {
                     if (reserved.isEmpty()) reserved = member;
                     continue;
                 }
-                candidate = member.filter(it -> !isPendingElsewhere(it, node.node));
+                free = member.filter(it -> !isPendingElsewhere(it, node.node));
             } else if (where.get() == node.node) {
                 var member = member(instance, base);
                 if (member.isEmpty()) continue;
                 if (builder.of(member.get()).active.isEmpty()) return member;
-                duplicate = true;
+                isAlreadyActiveHere = true;
             }
         }
-        if (duplicate) return Optional.empty();
-        return candidate.isPresent() ? candidate : reserved;
+        if (isAlreadyActiveHere) return Optional.empty();
+        return free.isPresent() ? free : reserved;
     }
 
     private boolean isPendingElsewhere(Primitive member, Node node) {
@@ -218,8 +218,8 @@ final class HistoryResolver {
     }
 
     /// Whether the chosen instance may take this node's history. An instance that needn't wait for fencing may be started
-    /// elsewhere at once. So, as in Pacemaker, the history of a lost node must not use up such an instance, unless there is
-    /// one for every node (`clone-max`).
+    /// elsewhere at once. So, as in Pacemaker, the history of a lost node must not use up such an instance, unless
+    /// `clone-max` equals the number of nodes: then each other node has an instance of its own anyway.
     private boolean mayTakeHistory(Primitive chosen, Clone clone, NodeConditionBuilder node) {
         if (chosen.options().requires().needsFencing()) return true;
         if (node.isClean() || node.node.isGuest()) return true;

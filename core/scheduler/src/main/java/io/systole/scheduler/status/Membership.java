@@ -76,13 +76,21 @@ record Membership(
         return options.fencingEnabled() ? assessWithFencing(options) : assessWithoutFencing();
     }
 
+    private boolean isMember() {
+        return member > 0;
+    }
+
+    private boolean hasController() {
+        return online > 0;
+    }
+
     private boolean isExpectedUp() {
         return !shuttingDown && expected.equalsIgnoreCase("member");
     }
 
     private Assessment assessWithoutFencing() {
-        if (member <= 0) return clean(/* isOnline= */ false);
-        if (online > 0) return clean(join.equalsIgnoreCase("member"));
+        if (!isMember()) return clean(/* isOnline= */ false);
+        if (hasController()) return clean(join.equalsIgnoreCase("member"));
         if (!isExpectedUp()) return clean(/* isOnline= */ false);
         return new Assessment(
                 /* online= */ false,
@@ -93,7 +101,7 @@ record Membership(
 
     /// Assesses the node by Pacemaker's rules. The first condition that holds decides.
     private Assessment assessWithFencing(ClusterOptions options) {
-        if (shuttingDown) return clean(online > 0);
+        if (shuttingDown) return clean(hasController());
         if (member < 0) {
             return new Assessment(
                     /* online= */ false,
@@ -103,20 +111,20 @@ record Membership(
         }
         if (join.equals("banned")) return fence(FencingReason.OfNode.REJECTED);
         if (terminate) {
-            boolean gone = member <= 0 && online <= 0 && join.equals("down");
+            boolean gone = !isMember() && !hasController() && join.equals("down");
             return gone ? clean(/* isOnline= */ false) : fence(FencingReason.OfNode.REQUESTED);
         }
         if (expected.isEmpty() || expected.equals("down")) return assessUnexpected(options);
         // The node was expected, and has left the membership. This may be a network split, so
         // `priority-fencing-delay` applies.
-        if (member <= 0) {
+        if (!isMember()) {
             return new Assessment(
                     /* online= */ false,
                     /* pending= */ false,
                     demand(FencingReason.OfNode.LEFT_MEMBERSHIP, /* considerPriorityDelay= */ true),
                     OptionalLong.empty());
         }
-        if (online <= 0) return fence(FencingReason.OfNode.CONTROLLER_GONE);
+        if (!hasController()) return fence(FencingReason.OfNode.CONTROLLER_GONE);
         return switch (join) {
             case "member" -> clean(/* isOnline= */ true);
             case "pending", "down" -> pending(OptionalLong.empty());
@@ -124,15 +132,16 @@ record Membership(
         };
     }
 
-    /// Assesses a node that isn't expected to be a member: it is joining, or gone for good.
+    /// Assesses a node that isn't expected to be a member: it is joining, or gone for good. A member whose controller has
+    /// not appeared within `node-pending-timeout` is fenced.
     private Assessment assessUnexpected(ClusterOptions options) {
         long timeout = options.nodePendingTimeout().roundedSeconds();
         var recheckAt = OptionalLong.empty();
-        if (timeout > 0 && member > 0 && online <= 0) {
+        if (timeout > 0 && isMember() && !hasController()) {
             if (now >= member + timeout) return fence(FencingReason.OfNode.JOIN_TIMED_OUT);
             recheckAt = OptionalLong.of(member + timeout);
         }
-        return member > 0 || online > 0 ? pending(recheckAt) : clean(/* isOnline= */ false);
+        return isMember() || hasController() ? pending(recheckAt) : clean(/* isOnline= */ false);
     }
 
     /// Returns the assessment of a node that needs no fencing, and is not joining.
@@ -142,12 +151,12 @@ record Membership(
     }
 
     private Assessment pending(OptionalLong recheckAt) {
-        return new Assessment(member > 0, /* pending= */ true, Optional.empty(), recheckAt);
+        return new Assessment(isMember(), /* pending= */ true, Optional.empty(), recheckAt);
     }
 
     private Assessment fence(FencingReason reason) {
         return new Assessment(
-                member > 0,
+                isMember(),
                 /* pending= */ false,
                 demand(reason, /* considerPriorityDelay= */ false),
                 OptionalLong.empty());

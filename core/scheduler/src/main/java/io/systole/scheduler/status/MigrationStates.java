@@ -37,7 +37,8 @@ import java.util.Optional;
 /// | `migration-attempts` have failed | `GivenUp` |
 /// | `migrate_from` is pending | `ArrivingUnprobed` |
 ///
-/// [ProbedMigrations] supplies the evidence. `docs/reference/migrations.md` has the state diagram.
+/// [ProbedMigrations] supplies the evidence, as a *conclusion* about where the resource runs and what is still unknown.
+/// `docs/reference/migrations.md` has the state diagram.
 final class MigrationStates {
     static final MigrationStatus NO_MIGRATION =
             new MigrationStatus(
@@ -101,36 +102,34 @@ final class MigrationStates {
                     recorded(resource, /* failures= */ 0),
                     /* decidesNode= */ false,
                     /* failedTargets= */ List.of());
-        Optional<MigrationState> doubt = applyEvidence(resource);
+        Optional<MigrationState> inDoubt = applyEvidence(resource);
         List<AvoidedTarget> failedTargets =
                 resource.isMigratable() && !activity.active.isEmpty()
                         ? backoff.of(resource, activity.name())
                         : List.of();
-        var hidden = possiblyCopying(resource).filter(_ -> doubt.isEmpty());
-        if (hidden.isPresent()) {
+        var maybeCopying = possiblyCopying(resource).filter(_ -> inDoubt.isEmpty());
+        if (maybeCopying.isPresent()) {
             // A stop anywhere else might hit the arriving guest.
             activity.leftovers.clear();
-            return status(activity, hidden.get(), /* decidesNode= */ true, failedTargets);
+            return status(activity, maybeCopying.get(), /* decidesNode= */ true, failedTargets);
         }
-        // Count only the failures to targets whose backoff is not over yet.
-        int failures = 0;
-        for (AvoidedTarget target : failedTargets)
-            if (!target.isOver()) failures += target.failures();
-        boolean isManaged = activity.managed && !activity.active.isEmpty();
+        int failures = failuresInBackoff(failedTargets);
+        boolean isManagedAndActive = activity.managed && !activity.active.isEmpty();
         // A resource that has to stop is stopped wherever it may run. That does not work if the
         // target's agent can't see the guest, because its stop would leave the guest running.
         boolean mustStop =
                 (activity.requestedRole == Role.STOPPED || resource.isRemoved())
-                        && !(doubt.orElse(null) instanceof MigrationState.Unseen);
-        if (isManaged && mustStop) doubt.ifPresent(it -> stopOnPossibleNodes(activity, it));
-        if (!isManaged || mustStop)
+                        && !(inDoubt.orElse(null) instanceof MigrationState.Unseen);
+        if (isManagedAndActive && mustStop) inDoubt.ifPresent(it -> stopOnPossibleNodes(activity, it));
+        if (!isManagedAndActive || mustStop)
             return status(
                     activity,
                     recorded(resource, failures),
                     /* decidesNode= */ false,
                     failedTargets);
 
-        MigrationState state = doubt.or(() -> afterLoss(resource)).orElse(null);
+        MigrationState state = inDoubt.or(() -> afterLoss(resource)).orElse(null);
+        // The evidence does not say whether a `migrate_from` is pending, so that is added here.
         if (state instanceof MigrationState.Uncertain it)
             state =
                     new MigrationState.Uncertain(
@@ -148,6 +147,13 @@ final class MigrationStates {
         boolean decidesNode =
                 state.node().map(builder::of).filter(it -> it.isClean() && !it.pending).isPresent();
         return status(activity, state, decidesNode, failedTargets);
+    }
+
+    private static int failuresInBackoff(List<AvoidedTarget> failedTargets) {
+        int failures = 0;
+        for (AvoidedTarget target : failedTargets)
+            if (!target.isOver()) failures += target.failures();
+        return failures;
     }
 
     /// @param decidesNode whether the resource must be on the state's node for now, whatever its scores are
@@ -236,8 +242,8 @@ final class MigrationStates {
         suspectCopy(conclusion).ifPresent(activity.leftovers::addFirst);
     }
 
-    /// Returns the target if its possibly incomplete domain must be stopped, because the source will be fenced and can't be
-    /// probed.
+    /// Returns the target if its possibly incomplete domain must be stopped. That is so if the resource does not count as
+    /// running there, and its likely node, the source, is not clean and so can't be probed.
     private Optional<Node> suspectCopy(MigrationConclusion conclusion) {
         return conclusion
                 .suspectCopy()

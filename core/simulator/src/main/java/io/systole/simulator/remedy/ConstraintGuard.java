@@ -39,11 +39,11 @@ record ConstraintGuard(
     /// rate lower.
     private boolean overridesProgram(ConstraintEffects simulated) {
         return !original.forcedPromotions().containsAll(simulated.forcedPromotions())
-                || (!isRepair() && losesProgramScore(simulated));
+                || (!hasRepair() && losesProgramScore(simulated));
     }
 
     /// Whether a remedy is a repair or a wait. After either, agents and fence handlers may change their own attributes.
-    private boolean isRepair() {
+    private boolean hasRepair() {
         return remedies.stream().anyMatch(Remedy::isRepair);
     }
 
@@ -58,7 +58,7 @@ record ConstraintGuard(
                         it.after() == ConstraintEffects.State.MET
                                 || (it.after() == ConstraintEffects.State.IDLE
                                         && it.score().isMandatory()))
-                .filter(it -> !it.score().isMinusInfinity() || !changes(it.id()))
+                .filter(it -> !it.score().isMinusInfinity() || !changesConstraint(it.id()))
                 .anyMatch(it ->
                         states.getOrDefault(key(it), ConstraintEffects.State.BROKEN)
                                 == ConstraintEffects.State.BROKEN);
@@ -70,16 +70,16 @@ record ConstraintGuard(
     private boolean mayLift(ConstraintEffects.Located location) {
         return switch (location.source()) {
             case ADMINISTRATOR ->
-                    changes(location.id())
+                    changesConstraint(location.id())
                             || remedies.stream()
                                     .anyMatch(it -> it.change() instanceof Change.Later);
-            case ATTRIBUTE -> isRepair();
-            case HEALTH -> isRepair() || configured.reportsHealth(location.resource());
+            case ATTRIBUTE -> hasRepair();
+            case HEALTH -> hasRepair() || configured.reportsHealth(location.resource());
             case DRBD -> false;
         };
     }
 
-    private boolean changes(String constraint) {
+    private boolean changesConstraint(String constraint) {
         return remedies.stream()
                 .anyMatch(it -> it.change().constraint().equals(Optional.of(constraint)));
     }

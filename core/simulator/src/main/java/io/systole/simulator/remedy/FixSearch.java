@@ -82,16 +82,16 @@ final class FixSearch {
     /// repair.
     private List<List<Remedy>> steps() {
         var steps = new LinkedHashMap<Object, List<Remedy>>();
-        // Remedies with an equal `step()` form one step. If that key is the change itself, the
-        // remedy stands alone, and only a few of each kind and harm are tried.
+        // Remedies with an equal key form one step. A remedy whose key is its own `Change` stands
+        // alone. Of those, only MOST_ALIKE with the same class of change and harm are tried.
         var alike = new HashMap<Object, Integer>();
         for (Remedy remedy : proposed(simulator.original())) {
-            Object step = remedy.step();
-            if (!steps.containsKey(step)
-                    && step instanceof Change
-                    && alike.merge(List.of(step.getClass(), remedy.harm()), 1, Integer::sum)
-                            > MOST_ALIKE) continue;
-            steps.merge(step, List.of(remedy), FixSearch::union);
+            Object key = remedy.step();
+            if (!steps.containsKey(key) && key instanceof Change) {
+                int count = alike.merge(List.of(key.getClass(), remedy.harm()), 1, Integer::sum);
+                if (count > MOST_ALIKE) continue;
+            }
+            steps.merge(key, List.of(remedy), FixSearch::union);
         }
         return steps.values().stream()
                 .sorted(

@@ -101,7 +101,16 @@ public final class LibvirtGuests {
             } else changed.put(name, stamp.get());
         }
         seen.values().removeIf(it -> Duration.between(it.confirmed, now).compareTo(MAX_AGE) > 0);
-        if (changed.isEmpty()) return new Answer(running, Map.of());
+        return changed.isEmpty() ? new Answer(running, Map.of()) : query(uri, changed, running, now);
+    }
+
+    /// Asks libvirt about the `changed` domains. Each domain that gets an answer is cached, and moves to `running`.
+    private Answer query(
+            String uri,
+            Map<String, FileStamp> changed,
+            Map<String, RunningDomain> running,
+            Instant now)
+            throws IOException {
         String commands =
                 changed.keySet().stream()
                         .map(it ->
@@ -119,6 +128,7 @@ public final class LibvirtGuests {
         if (!changed.isEmpty() && answer.errors().contains("failed to connect"))
             throw new IOException(firstError(answer));
         // The domains that are left in `changed` got no answer.
+        var directory = LibvirtRunDirectory.of(root, uri);
         var unreadable = new LinkedHashMap<String, String>();
         for (String name : changed.keySet())
             // A domain may have ended meanwhile.

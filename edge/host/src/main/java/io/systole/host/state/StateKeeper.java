@@ -73,11 +73,12 @@ public final class StateKeeper {
                 copy.directory(),
                 () -> {
                     Optional<String> process = tracked.process(guest);
+                    // Without a process the guest has ended, so it is not saved as running.
                     if (process.isEmpty()) return true;
                     if (!tracked.isTracked(guest, process.get()) && !files.matchesCopies()) {
                         tracked.forget(guest);
-                        // Protect the copies: a migration would take the guest's state to a host
-                        // that saves it.
+                        // The guest may have blank files. After a migration its new host would
+                        // save them over the copies, so these are protected now.
                         files.keepCopies();
                         return false;
                     }
@@ -164,8 +165,8 @@ public final class StateKeeper {
     }
 
     private static void createStateDirectory(StateCopy copy) throws IOException {
-        Path top = Path.of(copy.directory());
-        if (!GuardedDirectory.exists(top)) HelperDirectories.createDirectory(top);
+        Path stateDirectory = Path.of(copy.directory());
+        if (!GuardedDirectory.exists(stateDirectory)) HelperDirectories.createDirectory(stateDirectory);
     }
 
     /// Runs an action under the guest's lock. A save after a stop may outlast the hook, and must end before the next
@@ -183,17 +184,18 @@ public final class StateKeeper {
                                 }));
     }
 
-    /// Runs an access to the state directory, and adds the remedy to a refusal.
+    /// Runs an access to the state directory. If a network file system denies it, the exception says how to grant it.
+    /// An access must return a value, so those without a result return their domain.
     private <T> T onStorage(String directory, MountGuard.Access<T> access) throws IOException {
-        Path top = Path.of(directory);
+        Path stateDirectory = Path.of(directory);
         try {
-            return mounts.access(top, access);
+            return mounts.access(stateDirectory, access);
         } catch (AccessDeniedException refused) {
-            var mount = mounts.table().of(top).filter(it -> it.mayHang());
+            var mount = mounts.table().of(stateDirectory).filter(it -> it.mayHang());
             if (mount.isEmpty()) throw refused;
             // The source of an NFS mount is `SERVER:/PATH`.
             String[] export = mount.get().source().split(":(?=/)", 2);
-            Path below = mount.get().directory().relativize(mounts.table().resolve(top));
+            Path below = mount.get().directory().relativize(mounts.table().resolve(stateDirectory));
             throw new IOException(
                     "root has no access to %s, as on NFS with root_squash; on %s, run install -d -o nobody -m 700 %3$s && chown -R nobody %3$s"
                             .formatted(
@@ -201,7 +203,7 @@ public final class StateKeeper {
                                     export.length == 2
                                             ? export[0]
                                             : "the file server, with its own path",
-                                    export.length == 2 ? Path.of(export[1]).resolve(below) : top),
+                                    export.length == 2 ? Path.of(export[1]).resolve(below) : stateDirectory),
                     refused);
         }
     }

@@ -74,7 +74,8 @@ final class LocalPrograms implements Programs {
                     round++) {
                 HostSlowness now = slowness.get();
                 if (isPatient && round < now.factor()) continue;
-                // Under load the text has no figure, because systoled logs each new text.
+                // Under load the time waited varies. It is left out, because systoled logs each
+                // message that differs from the last.
                 String limit =
                         now.isOverloaded() || round > 1
                                 ? "in time"

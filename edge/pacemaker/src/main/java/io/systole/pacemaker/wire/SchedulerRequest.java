@@ -92,7 +92,7 @@ public record SchedulerRequest(
         int to = bytes.lastIndexOf("</crm_xml>");
         if (envelope.isEmpty() || from < 0 || to < from) return new Reading.Unreadable(why);
         return new Reading.Unparsed(
-                of(envelope.get(), Element.of("cib")),
+                fromEnvelope(envelope.get(), Element.of("cib")),
                 new ByteArrayInputStream(text, from, to - from),
                 why);
     }
@@ -101,10 +101,10 @@ public record SchedulerRequest(
         if (!isForUs(root)) return new Reading.Unrelated();
         Optional<Element> document = root.child("crm_xml").flatMap(data -> data.child("cib"));
         if (document.isEmpty()) return new Reading.Unreadable("it contains no CIB");
-        return new Reading.Asked(of(root, document.get()));
+        return new Reading.Asked(fromEnvelope(root, document.get()));
     }
 
-    private static SchedulerRequest of(Element root, Element document) {
+    private static SchedulerRequest fromEnvelope(Element root, Element document) {
         return new SchedulerRequest(
                 root.attribute("crm_task", ""),
                 root.attribute("t", ""),
