@@ -177,8 +177,8 @@ final class HostOperations {
                 host.name(), it -> it.rewriteHistories(history -> remembered(host, history)));
     }
 
-    /// Returns the entries of a rewritten history: the remembered results, and the monitors that still run. Only a
-    /// recurring operation has its operation key as its id, and the call id -1 marks a pending operation.
+    /// Returns the entries of a rewritten history: the remembered results, and the monitors that still run. A monitor's entry
+    /// has its operation key as its id, unless it records a failure. The call id -1 marks a pending operation.
     private static List<Element> remembered(SimulatedHost host, Element history) {
         var entries = new ArrayList<>(host.memory().results(history.id()));
         for (Element entry : history.children()) {
