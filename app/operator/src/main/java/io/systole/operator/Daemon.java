@@ -111,7 +111,7 @@ final class Daemon {
                 .start();
     }
 
-    /// Retries until Pacemaker answers.
+    /// Retries until Pacemaker answers. No pause is needed, because each attempt waits for the first CIB.
     private LiveCluster connect() {
         while (true) {
             try {
@@ -146,10 +146,10 @@ final class Daemon {
                         new JournalReader(JOURNAL_DIRECTORY),
                         thisHost.name().map(NodeName::value).orElse(""),
                         thisHost::name);
-        Path state = JOURNAL_DIRECTORY.resolveSibling("");
+        Path stateDirectory = JOURNAL_DIRECTORY.resolveSibling("");
         var service =
                 new ApiService(
-                        served, settings, state, ApiService.SOCKET, ApiService.PAUSE, tasks, log);
+                        served, settings, stateDirectory, ApiService.SOCKET, ApiService.PAUSE, tasks, log);
         self = Optional.of(service.start(new Peers(tools)));
         // This host's address can now be announced to the others.
         missed.trigger();

@@ -39,6 +39,7 @@ public final class ResourceFaults {
     /// Kills the resource on this host, as `virsh destroy` does.
     public Crash crash(String resource, NodeName host) {
         running.crash(resource, host, cluster.now());
+        // A migration that has outlived its agent ends with its guest.
         orphans.notice();
         SimulatedHost source = cluster.host(host);
         // Abort a slow migration, or the dead guest would seem to be copied for minutes.

@@ -203,7 +203,8 @@ final class SimulatedController {
             case CLUSTER -> performClusterStep(running, step);
             case RESOURCE -> {
                 NodeName performer = performer(step);
-                // Notifications are sent even after the transition was aborted for a lost host.
+                // A step on a host that has left fails at once. Only a step of highest priority,
+                // such as a notification, gets here, because it begins even after the abort.
                 if (isOutdated && !cluster.membership().isMember(performer)) {
                     running.steps.fail(step.id());
                     return;
@@ -220,7 +221,8 @@ final class SimulatedController {
         }
     }
 
-    /// Guest nodes are not simulated, so the host of a guest node's connection performs its steps.
+    /// Returns the host that performs a step, which is normally its target. A target with a router is a remote node or a
+    /// guest node. Only remote nodes are simulated as hosts, so the router performs the steps of a guest node.
     private NodeName performer(Step step) {
         var target = new NodeName(step.target().orElseThrow().name());
         return step.router()
@@ -275,7 +277,8 @@ final class SimulatedController {
         advance();
     }
 
-    /// Handles the clean shutdown of a host, which doesn't wait for its recurring monitors.
+    /// Handles the clean shutdown of a host. Steps that still run there fail, as on a lost host. Such a step may be the
+    /// start of a recurring monitor, for which a shutdown doesn't wait.
     void left(NodeName host) {
         if (transition.filter(it -> it.performers.containsValue(host)).isPresent()) lost(host);
     }

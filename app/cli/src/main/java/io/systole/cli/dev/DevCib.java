@@ -42,7 +42,7 @@ record DevCib(Dev options) {
                 .orElse(cib.root());
     }
 
-    /// Reports the errors of the CIB, and ignores those that the cluster can run with.
+    /// Prints the errors of the CIB. Only a duplicate resource id is fatal; the simulated cluster can run with the others.
     private Cib read(CibFiles.Document document) {
         var errors =
                 CibValidator.validate(document.cib(), document.title()).stream()

@@ -129,7 +129,7 @@ final class InteractiveSession {
         return waitDeadline.isPresent();
     }
 
-    /// Returns whether no host is up, and none will boot by itself.
+    /// Returns whether no host is up, and none will boot by itself. Without a future event, `nextEvent` is the present.
     private boolean isSwitchedOff() {
         return dev.cluster().hosts().stream().noneMatch(it -> it.isUp())
                 && !dev.nextEvent().isAfter(dev.now());

@@ -40,7 +40,7 @@ final class InputSequence {
     private final Consumer<InputProblem> problems;
     private final ReviewSentences sentences;
     private Optional<SavedInput> last = Optional.empty();
-    private boolean isOutOfOrder;
+    private boolean hasReportedOrder;
 
     InputSequence(Consumer<InputProblem> problems, ReviewSentences sentences) {
         this.problems = problems;
@@ -91,11 +91,11 @@ final class InputSequence {
 
     /// Reports the first input whose configuration is older than that of its predecessor.
     private void checkOrder(SavedInput before, SavedInput input) {
-        if (isOutOfOrder) return;
+        if (hasReportedOrder) return;
         // next() resets the count of status updates, so only the configurations are compared.
         CibVersion version = CibVersion.of(input.document()).next();
         if (version.compareTo(CibVersion.of(before.document()).next()) >= 0) return;
-        isOutOfOrder = true;
+        hasReportedOrder = true;
         problems.accept(
                 new InputProblem(
                         InputProblem.Kind.OUT_OF_ORDER,
@@ -103,25 +103,26 @@ final class InputSequence {
                                 .formatted(input.name(), before.name())));
     }
 
-    /// Records the input's number in the series of its DC and of its directory. Returns a problem if numbers are missing
-    /// before it in each of these series that has begun.
+    /// Records the input's number in two series: that of its DC and that of its directory. Returns a problem if numbers are
+    /// missing before it. There is no gap if the input is the first of both series, or continues either of them.
     private Optional<InputProblem> advanceSeries(SavedInput input) {
         var name = NAME.matcher(input.name());
         if (!name.matches()) return Optional.empty();
         String directory = name.group(1);
         String prefix = name.group(2);
-        var now = new Numbered(Integer.parseInt(name.group(3)), input.at());
-        var before = new ArrayList<Numbered>();
+        var current = new Numbered(Integer.parseInt(name.group(3)), input.at());
+        var previous = new ArrayList<Numbered>();
         for (String owner : List.of(dcUuid(input), directory))
-            Optional.ofNullable(latest.put(new Series(owner, prefix), now)).ifPresent(before::add);
-        if (before.isEmpty() || before.stream().anyMatch(it -> expected(it, now) >= now.number()))
-            return Optional.empty();
-
-        int first = expected(before.getFirst(), now);
+            Optional.ofNullable(latest.put(new Series(owner, prefix), current))
+                    .ifPresent(previous::add);
+        boolean continuesSeries =
+                previous.stream().anyMatch(it -> expected(it, current) >= current.number());
+        if (previous.isEmpty() || continuesSeries) return Optional.empty();
+        int firstMissing = expected(previous.getFirst(), current);
         String files =
-                first == now.number() - 1
-                        ? first + " is"
-                        : "%d to %d are".formatted(first, now.number() - 1);
+                firstMissing == current.number() - 1
+                        ? firstMissing + " is"
+                        : "%d to %d are".formatted(firstMissing, current.number() - 1);
         return Optional.of(
                 new InputProblem(
                         InputProblem.Kind.MISSING,
@@ -130,12 +131,13 @@ final class InputSequence {
                                         directory,
                                         prefix,
                                         files,
-                                        sentences.time(before.getFirst().at()),
-                                        sentences.time(now.at()))));
+                                        sentences.time(previous.getFirst().at()),
+                                        sentences.time(current.at()))));
     }
 
-    /// Returns the next expected number. A series wraps around to 0 or 1, depending on the version of Pacemaker.
-    private static int expected(Numbered before, Numbered now) {
-        return now.number() >= before.number() ? before.number() + 1 : 1;
+    /// Returns the number that should follow `previous`. If `current` is lower, the series has wrapped around: to 0 or 1,
+    /// depending on the version of Pacemaker.
+    private static int expected(Numbered previous, Numbered current) {
+        return current.number() >= previous.number() ? previous.number() + 1 : 1;
     }
 }

@@ -32,27 +32,13 @@ record SimulateAnswers(SimulateOptions options) {
         // An advisor has a limited budget of simulations, so each query below gets its own. The
         // unrequested explanations of interruptions share this one.
         var advisor = Advisor.of(schedule);
-        var whyNots = new ArrayList<AdvisedAnswer<WhyNot>>();
-        for (String text : options.whyNot.given()) {
-            String resource = text.substring(0, text.indexOf('='));
-            var node = new NodeName(text.substring(text.indexOf('=') + 1));
-            Advisor.of(schedule).whyNot(resource, node).ifPresent(whyNots::add);
-        }
-        if (!options.isCrmSimulateFormat()) whyNots.addAll(failedMoves(schedule));
-        var possiblyFailed =
-                Stream.concat(
-                        explanation.observation().unconfirmedFailures().stream()
-                                .filter(UnconfirmedFailureState.Open.class::isInstance)
-                                .map(UnconfirmedFailureState::resource),
-                        explanation.observation().failedChecks().stream()
-                                .map(FailedCheck::resource));
+        var whyNots = whyNots(schedule);
         var whys =
-                (options.hasWhyOption() || options.isCrmSimulateFormat()
-                                ? options.why.given().stream()
-                                : possiblyFailed)
+                resourcesToExplain(explanation)
                         .flatMap(resource -> Advisor.of(schedule).why(resource).stream())
                         .distinct()
                         .toList();
+        // The choices of nodes: all of them in data with scores, otherwise those of --why.
         var choices =
                 isData && options.output.scores.isGiven()
                         ? explanation.choices()
@@ -80,6 +66,30 @@ record SimulateAnswers(SimulateOptions options) {
                                 isData || !options.hasWhyOption() || options.isCrmSimulateFormat())
                         .map(it -> AdvisedImpact.of(it, () -> Advisor.of(schedule))),
                 OperatorReasonText.NONE);
+    }
+
+    /// Answers each `--why-not RESOURCE=NODE` and, except in the format of `crm_simulate`, explains the failed moves.
+    private List<AdvisedAnswer<WhyNot>> whyNots(Schedule schedule) {
+        var whyNots = new ArrayList<AdvisedAnswer<WhyNot>>();
+        for (String text : options.whyNot.given()) {
+            String resource = text.substring(0, text.indexOf('='));
+            var node = new NodeName(text.substring(text.indexOf('=') + 1));
+            Advisor.of(schedule).whyNot(resource, node).ifPresent(whyNots::add);
+        }
+        if (!options.isCrmSimulateFormat()) whyNots.addAll(failedMoves(schedule));
+        return whyNots;
+    }
+
+    /// Returns the resources of `--why`. Without a query, and except in the format of `crm_simulate`, returns those with an
+    /// unconfirmed failure or a failed service check.
+    private Stream<String> resourcesToExplain(Explanation explanation) {
+        if (options.hasWhyOption() || options.isCrmSimulateFormat())
+            return options.why.given().stream();
+        return Stream.concat(
+                explanation.observation().unconfirmedFailures().stream()
+                        .filter(UnconfirmedFailureState.Open.class::isInstance)
+                        .map(UnconfirmedFailureState::resource),
+                explanation.observation().failedChecks().stream().map(FailedCheck::resource));
     }
 
     /// Explains each `--move` whose resource does not reach its target.

@@ -102,6 +102,7 @@ final class DefinitionCopies {
         DefinitionCopy next = DefinitionCopy.next(text, known.stream());
         DefinitionVersion version = next.version().orElseThrow();
         List<NodeName> all = fileHosts(file).hosts();
+        // The hosts that get another text. On others at most the version number is written.
         var changed = new ArrayList<NodeName>();
         boolean isWritten = false;
         for (NodeName host : all) {

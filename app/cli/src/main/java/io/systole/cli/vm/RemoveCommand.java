@@ -53,23 +53,25 @@ final class RemoveCommand extends ClusterCommand {
         }
         var request = new RemoveVm(known("VM", name, vms), stop.isGiven());
         var execution = new RequestExecution(cluster, change, this);
-        var histories = new HistoryEraser(cluster, request.remedy());
+        var eraser = new HistoryEraser(cluster, request.remedy());
         return execution.run(
                 request,
                 new RequestExecution.Steps() {
                     @Override
                     public void afterChange() throws InterruptedException {
-                        // Repeat until the VM has left the configuration, which objection()
-                        // reports. With --stop, the request has only stopped the VM.
+                        // With --stop, the request has only stopped the VM, so it is removed here.
+                        // The change is repeated if the cluster refuses it. The request has an
+                        // objection once the VM is no longer configured.
                         for (int attempt = 1;
                                 request.objection(cluster.document()).isEmpty();
                                 attempt++) {
                             awaitStop(execution, request, cluster);
                             Element document = cluster.document();
-                            histories.change(
+                            eraser.change(
                                     document, ResourceRelease.begin(document, name), attempt);
                         }
-                        histories.endRelease();
+                        eraser.endRelease();
+                        // With --no-wait nothing follows the progress, so report the end here.
                         if (change.noWait.isGiven()
                                 && request.progress(cluster.view())
                                         instanceof Progress.Done(var sentence))

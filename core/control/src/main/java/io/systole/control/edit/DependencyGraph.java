@@ -209,23 +209,25 @@ public final class DependencyGraph {
     /// Links the resources of an ordering. An ordering of stops points the other way: in "stop web, then stop db" it is web
     /// that depends on db. If such an ordering is symmetrical, `ofStarts` turns it into "start db, then start web".
     private void add(Ordering written) {
+        // An ordering after a clone, such as a cluster file system, implies a need on each host.
         if (isCloned(written.first()))
             link(written.then(), written.first(), written.id(), EnumSet.of(Effect.NEEDS_LOCALLY));
-        Ordering it = written.ofStarts().orElse(written);
+        Ordering ordering = written.ofStarts().orElse(written);
         var effects = EnumSet.noneOf(Effect.class);
-        if (it.isOfStops() || it.symmetrical()) {
+        if (ordering.isOfStops() || ordering.symmetrical()) {
             effects.add(Effect.STOPS_BEFORE);
-            if (it.kind() == Kind.MANDATORY) effects.add(Effect.MAY_STOP);
+            if (ordering.kind() == Kind.MANDATORY) effects.add(Effect.MAY_STOP);
         }
-        if (it.isOfStops()) link(it.first(), it.then(), it.id(), effects);
+        if (ordering.isOfStops()) link(ordering.first(), ordering.then(), ordering.id(), effects);
         // The remaining effects need an order of the starts.
-        if (it.ofStarts().isEmpty()) return;
+        if (ordering.ofStarts().isEmpty()) return;
         effects.add(Effect.STARTS_AFTER);
-        if (isBinding(it)) effects.add(Effect.WAITS);
-        // Which instances of a clone matter depends on the policy, and on where they run.
-        if (isBinding(it) && it.symmetrical() && !isCloned(it.first()))
+        if (isBinding(ordering)) effects.add(Effect.WAITS);
+        // The recovery of a clone instance need not restart the dependant: that depends on the
+        // policy, and on where the instances run.
+        if (isBinding(ordering) && ordering.symmetrical() && !isCloned(ordering.first()))
             effects.add(Effect.RESTARTS);
-        link(it.then(), it.first(), it.id(), effects);
+        link(ordering.then(), ordering.first(), ordering.id(), effects);
     }
 
     /// Links the resources of a colocation. Only a mandatory one can stop the dependant. It ties both to one host unless it

@@ -71,8 +71,9 @@ public final class RequestSubmission {
             if (checked.refusal().isPresent())
                 return checked.refusal().map(it -> new Rejection(Kind.HOPELESS, it));
             ChangePlan plan = checked.plan();
-            // Wait before the requester prepares anything, and then plan again: the migration may
-            // fail.
+            // A change aborts the transition, which may break a running migration. Only an urgent
+            // request (`cancel`) takes that risk. Others wait before they ask for consent, and are
+            // then planned again, because the migration may have failed.
             var danger =
                     request.isUrgent() ? Optional.<Danger>empty() : cluster.danger(plan.changed());
             if (danger.isPresent()) {

@@ -50,7 +50,7 @@ public final class DefectFinder {
     private Map<Guest, GuestName> names = Map.of();
 
     /// The defects that the last round has found, confirmed or not.
-    private Set<HostFact.Unfit> seen = Set.of();
+    private Set<HostFact.Unfit> lastFound = Set.of();
 
     /// The defects that the last two rounds have both found.
     private List<HostFact.Unfit> defects = List.of();
@@ -70,7 +70,7 @@ public final class DefectFinder {
 
     /// Returns whether a defect has been seen once, and is not reported yet.
     public boolean awaitsConfirmation() {
-        return defects.size() < seen.size();
+        return defects.size() < lastFound.size();
     }
 
     /// Updates the defects and names from a new round of prechecks.
@@ -107,12 +107,12 @@ public final class DefectFinder {
             current.put(guest, new GuestName(domain, isHidden(guest, domain, ownResults)));
         }
         names = current;
-        defects = found.stream().distinct().filter(seen::contains).toList();
-        seen = new HashSet<>(found);
+        defects = found.stream().distinct().filter(lastFound::contains).toList();
+        lastFound = new HashSet<>(found);
     }
 
-    /// Returns the domain name of a VM. An existing guest keeps its name even if the files change. Otherwise the definition on
-    /// the VM's own host takes precedence.
+    /// Returns the domain name of a VM. It keeps its known name while that domain is on this host or the VM is on its way,
+    /// because a guest is not renamed when its files change. Otherwise the name comes from a definition, if a host has one.
     private String domain(Vm vm, Map<NodeName, List<PrecheckResult>> results, Set<String> domains) {
         Guest guest = vm.guest();
         Optional<String> known = Optional.ofNullable(names.get(guest)).map(GuestName::domain);

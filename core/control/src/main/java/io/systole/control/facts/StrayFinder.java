@@ -95,7 +95,7 @@ public final class StrayFinder {
             return;
         }
         var scan = new GuestScan(cluster);
-        var seen = new HashMap<String, Instant>();
+        var suspectSince = new HashMap<String, Instant>();
         var confirmed = new LinkedHashMap<String, HostFact.Running>();
         names.forEach((vm, name) -> {
             State state = domains.get(name.domain());
@@ -103,11 +103,11 @@ public final class StrayFinder {
             // A paused domain may be a migration that is arriving. It is tracked only if it is
             // hidden, or has been reported already.
             if (state == State.RUNNING || name.isHidden() || reports.containsKey(vm))
-                seen.put(vm, firstSeen.getOrDefault(vm, cluster.now()));
+                suspectSince.put(vm, firstSeen.getOrDefault(vm, cluster.now()));
             if (reports.containsKey(vm) || (state == State.RUNNING && scan.isConfirmed(vm, name)))
                 confirmed.put(vm, report(vm, name, cluster.now()));
         });
-        firstSeen = seen;
+        firstSeen = suspectSince;
         formerDomains = new HashSet<>(domains.keySet());
         reports = confirmed;
     }
@@ -133,13 +133,13 @@ public final class StrayFinder {
     /// Judges the guests of one scan. It queries the scheduler only about a guest that the histories don't plainly show here.
     private final class GuestScan {
         private final Snapshot cluster;
-        private final Set<String> recorded;
+        private final Set<String> activeInHistories;
         private final Set<String> reportedElsewhere = new HashSet<>();
         private final Map<String, PrimitiveState> states = new HashMap<>();
 
         GuestScan(Snapshot cluster) {
             this.cluster = cluster;
-            this.recorded = ActiveOnHost.on(cluster.document(), host);
+            this.activeInHistories = ActiveOnHost.on(cluster.document(), host);
             for (NodeName other : cluster.clusterNodes())
                 if (!other.equals(host) && CibValues.isOnline(cluster.document(), other))
                     for (HostFact fact :
@@ -150,7 +150,8 @@ public final class StrayFinder {
 
         boolean isSuspect(String vm, GuestName name) {
             if (name.isHidden() || reportedElsewhere.contains(vm)) return true;
-            if (recorded.contains(vm) && !reports.containsKey(vm)) return false;
+            // The usual case, which needs no scheduler. A reported guest is judged further below.
+            if (activeInHistories.contains(vm) && !reports.containsKey(vm)) return false;
             if (states.isEmpty())
                 cluster.observe().primitives().forEach(it -> states.put(it.id(), it));
             PrimitiveState state = states.get(vm);
@@ -159,7 +160,7 @@ public final class StrayFinder {
             // The scheduler knows that an agent may miss this guest, so the histories prove
             // nothing.
             if (migration.isOutOfSight()) return true;
-            if (recorded.contains(vm)) return false;
+            if (activeInHistories.contains(vm)) return false;
             // A reported guest stays suspect. Any other is explained if the scheduler sees it here,
             // if it is in doubt, or if it is migrating.
             return reports.containsKey(vm)

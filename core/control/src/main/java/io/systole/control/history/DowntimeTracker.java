@@ -94,19 +94,7 @@ final class DowntimeTracker {
         else if (operation.hasSucceeded()
                 && (operation.is(Task.START)
                         || operation.isArrival()
-                        || operation.is(Task.MONITOR))) {
-            // A start or an arrival leaves this host as the only one. A monitor says nothing about
-            // other hosts.
-            if (!operation.is(Task.MONITOR)) hostsOf(resource).clear();
-            hostsOf(resource).add(host);
-            open.remove(resource);
-            // A start's result may be lost with a controller. A resource that is found without any
-            // start was not down: it was a false alarm, or a lost host is back.
-            boolean wasDown = startsTried.remove(resource);
-            openDowntime
-                    .filter(it -> wasDown || it.cause() == Cause.STOPPED)
-                    .ifPresent(it -> ended.add(it.endedBy(operation)));
-        }
+                        || operation.is(Task.MONITOR))) foundRunning(operation);
         return openDowntime
                 .filter(_ -> operation.is(Task.START))
                 .map(it ->
@@ -115,8 +103,23 @@ final class DowntimeTracker {
                                 Optional.of(it.host()).filter(_ -> it.cause() == Cause.LOST)));
     }
 
-    /// Returns whether a monitor has found the resource stopped. A monitor with changed parameters does not count, because it may
-    /// look for another guest.
+    /// Notes that the operation has shown its resource to run on its host, which ends an open downtime.
+    private void foundRunning(PastOperation operation) {
+        String resource = operation.resource();
+        // A start or an arrival leaves this host as the only one. A monitor says nothing about
+        // other hosts.
+        if (!operation.is(Task.MONITOR)) hostsOf(resource).clear();
+        hostsOf(resource).add(operation.host());
+        // The downtime was real if the resource was stopped, or if a start has begun, even one
+        // whose result was lost. Otherwise it was a false alarm, or a lost host is back.
+        boolean wasStartTried = startsTried.remove(resource);
+        Optional.ofNullable(open.remove(resource))
+                .filter(it -> wasStartTried || it.cause() == Cause.STOPPED)
+                .ifPresent(it -> ended.add(it.endedBy(operation)));
+    }
+
+    /// Returns whether a monitor has found the resource stopped. That proves nothing if the agent lacks the definition, or
+    /// if the monitor has changed parameters and so may look for another guest.
     private boolean isFoundDead(PastOperation operation) {
         return operation.is(Task.MONITOR)
                 && operation.saysStopped()

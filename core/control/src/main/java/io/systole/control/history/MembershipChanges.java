@@ -31,7 +31,7 @@ final class MembershipChanges {
     /// The latest CIB in which each host was online.
     private final Map<NodeName, Element> lastOnline = new HashMap<>();
 
-    /// Tells whether a host has the resource itself, or only the leftover of a migration.
+    /// Lets [#ranOn] distinguish a resource that ran on a host from the leftover of its migration.
     private final MigrationEnds ends;
 
     MembershipChanges(MigrationEnds ends) {
@@ -48,7 +48,7 @@ final class MembershipChanges {
             if (LenientParser.isTrue(entry.attribute("remote_node", ""))) continue;
             var host = new NodeName(entry.attribute("uname", entry.id()));
             State was = states.get(host);
-            State is = isGivenUp(entry) ? State.OFF : state(document, host, was, at);
+            State is = isRecordedAsDown(entry) ? State.OFF : state(document, host, was, at);
             states.put(host, is);
             if (is == State.ONLINE) lastOnline.put(host, document);
             if (is == was || was == null) continue;
@@ -81,7 +81,9 @@ final class MembershipChanges {
     private State state(Element document, NodeName host, @Nullable State was, Instant at) {
         if (CibValues.isOnline(document, host)) return State.ONLINE;
         if (CibValues.hasLeft(document, host) || was == State.OFF) return State.OFF;
-        // If only Pacemaker's controller has ended on the host, all its resources keep running.
+        // The state stays as it was in two cases. If the host is still a member, only its
+        // controller has ended, and its resources keep running. And the CIB of a starting
+        // Pacemaker says nothing about any host.
         if (CibValues.isMember(document, host) || isOfStartingPacemaker(document))
             return was == null ? State.OFF : was;
         // A host that was shutting down and had no resources left has gone on purpose.
@@ -101,9 +103,9 @@ final class MembershipChanges {
                         .noneMatch(it -> it.is("lrm"));
     }
 
-    /// Returns whether the cluster counts the host as down. The CIB still shows a host as online for a moment after its fencing,
-    /// and also before it has joined.
-    private static boolean isGivenUp(Element state) {
+    /// Returns whether the host has not joined the cluster, and is not expected to. This overrides [CibValues#isOnline],
+    /// which is true for a moment after a fencing, and before a host has joined.
+    private static boolean isRecordedAsDown(Element state) {
         return state.attribute("join", "").equals("down")
                 && state.attribute("expected", "").equals("down");
     }

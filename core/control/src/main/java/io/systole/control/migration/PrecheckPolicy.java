@@ -218,6 +218,7 @@ public final class PrecheckPolicy {
         return switch (result) {
             case PrecheckResult.Unchecked _, PrecheckResult.Autostarts _, PrecheckResult.Found _ ->
                     Optional.empty();
+            // A migration connects from the source, so only that host's test counts.
             case PrecheckResult.Unreachable(var vm, var target, var error) ->
                     Optional.of(new MigrationProblem(vm, target, Kind.UNREACHABLE, error))
                             .filter(_ -> isSource);

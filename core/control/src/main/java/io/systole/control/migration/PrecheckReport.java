@@ -67,10 +67,12 @@ public record PrecheckReport(Instant at, long request, String boot, List<Prechec
         var entries = new ArrayList<String>();
         // The VMs that have each warning.
         var shared = new LinkedHashMap<String, List<String>>();
-        for (PrecheckResult result :
+        // A truncation should rather drop checksums than defects, so `Defined` is sorted last.
+        var sorted =
                 results.stream()
                         .sorted(Comparator.comparing(PrecheckResult.Defined.class::isInstance))
-                        .toList())
+                        .toList();
+        for (PrecheckResult result : sorted)
             switch (result) {
                 case PrecheckResult.Lacks _,
                         PrecheckResult.Defined _,

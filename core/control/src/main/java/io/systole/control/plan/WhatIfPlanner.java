@@ -72,7 +72,8 @@ final class WhatIfPlanner {
     /// The simulated time since the requests were made.
     private Duration elapsed = Duration.ZERO;
 
-    private boolean isPlannedOutage;
+    /// Whether a transition interrupts a resource for another cause than a failure or loss.
+    private boolean hasPlannedOutage;
 
     WhatIfPlanner(Snapshot before, WhatIf whatIf) {
         this.before = before;
@@ -121,7 +122,7 @@ final class WhatIfPlanner {
             Optional<Instant> retry = schedule.nextRetry().filter(_ -> isAnyToRetry());
             if (schedule.graph().hasWork()) {
                 Set<String> failing = yetToFail();
-                add(schedule, cluster, failing);
+                addTransition(schedule, cluster, failing);
                 Cib after = Simulation.after(schedule, WhatIf.failures(cluster.hosts(), failing));
                 cluster = atElapsedTime(withoutStops(after.root()));
             } else if (retry.isPresent()) {
@@ -130,20 +131,7 @@ final class WhatIfPlanner {
             } else break;
             schedule = cluster.schedule();
         }
-        // The blockers are the refused moves, the resources that are still held at the end, and the
-        // VMs in doubt that block a drain.
-        List<AdvisedAnswer<HeldResource>> stays = Advisor.stays(schedule);
-        var blockers = new ArrayList<>(refused);
-        stays.forEach(it -> blockers.add(blocker(it)));
-        for (UncertainVm it : firstPlan.blockingDoubts())
-            if (blockers.stream().noneMatch(known -> known.vm().equals(it.resource())))
-                blockers.add(
-                        new Blocker(
-                                it.resource(),
-                                it.node(),
-                                it.because(),
-                                /* remedies= */ List.of(it.remedy()),
-                                /* kind= */ it.fact()));
+        List<Blocker> blockers = blockers(schedule, firstPlan);
         List<String> refusals = refusals();
         var view = ClusterView.atRest(cluster);
         return new PlanReport(
@@ -158,14 +146,7 @@ final class WhatIfPlanner {
                 /* pinned= */ firstPlan.overriddenPins().stream()
                         .map(ChangePlan.OverriddenPin::resource)
                         .toList(),
-                /* notes= */ Stream.concat(
-                                objections.stream(),
-                                accepted.stream()
-                                        .flatMap(request ->
-                                                new ChangePlanText(firstPlan)
-                                                        .notes(request).stream()))
-                        .distinct()
-                        .toList(),
+                notes(firstPlan),
                 /* changes= */ accepted.stream().anyMatch(RestoreConfiguration.class::isInstance)
                         ? ConfigurationDifference.between(before.document(), firstPlan.changed())
                         : List.of(),
@@ -178,7 +159,30 @@ final class WhatIfPlanner {
                 ClusterStatus.of(cluster, view, /* migrations= */ Map.of()));
     }
 
-    /// Returns why requests would be refused, planning each after the earlier ones. A drain's obstacles become blockers instead.
+    /// Returns the refused moves, the resources that the last plan still holds, and the VMs in doubt that block a drain.
+    private List<Blocker> blockers(Schedule lastPlan, ChangePlan firstPlan) {
+        var blockers = new ArrayList<>(refused);
+        Advisor.stays(lastPlan).forEach(it -> blockers.add(blocker(it)));
+        for (UncertainVm it : firstPlan.blockingDoubts())
+            if (blockers.stream().noneMatch(known -> known.vm().equals(it.resource())))
+                blockers.add(
+                        new Blocker(
+                                it.resource(),
+                                it.node(),
+                                it.because(),
+                                /* remedies= */ List.of(it.remedy()),
+                                /* kind= */ it.fact()));
+        return blockers;
+    }
+
+    private List<String> notes(ChangePlan firstPlan) {
+        var text = new ChangePlanText(firstPlan);
+        Stream<String> ofRequests = accepted.stream().flatMap(it -> text.notes(it).stream());
+        return Stream.concat(objections.stream(), ofRequests).distinct().toList();
+    }
+
+    /// Returns why requests would be refused, planning each after the earlier ones. Moves were judged in the constructor.
+    /// Drains and undrains, the other requests that need prechecks, are skipped: their obstacles become blockers instead.
     private List<String> refusals() {
         var refusals = new ArrayList<>(refused.stream().map(Blocker::reason).toList());
         Snapshot cluster = before;
@@ -233,26 +237,28 @@ final class WhatIfPlanner {
     }
 
     /// Adds the steps and outages of one transition, and advances the simulated time to its end.
-    private void add(Schedule schedule, Snapshot cluster, Set<String> failing) {
+    private void addTransition(Schedule schedule, Snapshot cluster, Set<String> failing) {
         AdvisedImpact impact = impact(schedule, cluster);
         var transition =
                 PlannedTransition.of(
                         schedule, impact, cluster, elapsed, unclonedPrimitives, failing);
         // A failure ends a transition. Steps that had not begun by then are planned again.
         for (PlannedStep step : transition.steps())
-            steps.removeIf(old -> !old.fails() && isSame(old.vm(), old.from(), step));
+            steps.removeIf(old -> !old.fails() && replaces(step, old));
         steps.addAll(transition.steps());
         for (PlannedOutage outage : transition.outages())
             outages.removeIf(
                     old -> old.vm().equals(outage.vm()) && old.from().equals(outage.from()));
         outages.addAll(transition.outages());
-        isPlannedOutage |= impact.report().outages().stream().anyMatch(Outage::isPlanned);
+        hasPlannedOutage |= impact.report().outages().stream().anyMatch(Outage::isPlanned);
         elapsed = transition.ends();
     }
 
-    /// Whether `step` takes the same VM from the same host, and so replaces an earlier step.
-    private static boolean isSame(String vm, Optional<NodeName> from, PlannedStep step) {
-        return step.vm().equals(vm) && step.from().isPresent() && step.from().equals(from);
+    /// Whether `step` takes the same VM from the same host as the earlier step.
+    private static boolean replaces(PlannedStep step, PlannedStep earlier) {
+        return step.vm().equals(earlier.vm())
+                && step.from().isPresent()
+                && step.from().equals(earlier.from());
     }
 
     /// Returns what a transition interrupts, with fixes. The first one also has the resources that went down with the lost
@@ -276,7 +282,7 @@ final class WhatIfPlanner {
 
     private Verdict verdict(boolean isBlocked, boolean isChange) {
         if (isBlocked) return Verdict.BLOCKED;
-        if (isPlannedOutage) return Verdict.OUTAGE;
+        if (hasPlannedOutage) return Verdict.OUTAGE;
         return steps.isEmpty() && !isChange ? Verdict.NOTHING : Verdict.LIVE;
     }
 

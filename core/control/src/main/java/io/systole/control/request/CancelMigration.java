@@ -65,7 +65,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
     /// There is something to cancel if a migration runs, is due because of a drain or a request, or may run without a record.
     @Override
     public Optional<String> objection(Element document) {
-        boolean isLeaving =
+        boolean isDueForDrain =
                 source(document)
                         .filter(it ->
                                 Drain.isOn(document, it)
@@ -76,7 +76,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                 MigrationRule.isUnderWay(document, movableUnit(document))
                         && source(document).isPresent();
         return runningDeparture(document).isPresent()
-                        || isLeaving
+                        || isDueForDrain
                         || isRequested
                         || hiddenMigrations(document).findAny().isPresent()
                 ? Optional.empty()
@@ -95,8 +95,8 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
             NodeName host = hidden.get().host();
             Optional<GuestKind> kind =
                     cluster.observe().guestKind(vm).filter(it -> it.has(GuestCapability.ABORT));
-            // Without a record, systoled can abort a migration only on the DC. Elsewhere the
-            // operator must do it.
+            // Without a record, systoled can abort a migration only if its source is the DC, which
+            // `mayBeHiddenOn` tests. Elsewhere the operator must do it.
             if (kind.isPresent() && !AbortPolicy.mayBeHiddenOn(host, vm, document))
                 return Optional.of(
                         "The new DC can't see whether %s is migrating. If it is, end that %s."
@@ -157,7 +157,8 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
         return pinObstacle(migration.get().source(), plan);
     }
 
-    /// Returns an obstacle if a pin keeps the cancellation from taking effect.
+    /// Returns an obstacle if `systoled` would not see the cancellation in the changed CIB. That happens to a pinned VM,
+    /// which gets no request to move to its source.
     private Optional<String> pinObstacle(NodeName source, ChangePlan plan) {
         boolean isCancelled =
                 NameLookup.parts(plan.changed(), resource).stream()

@@ -40,7 +40,8 @@ record GuestLosses(ChangePlan plan) {
     }
 
     /// Returns whether the plan loses the TPM state or UEFI variables that the finding is about. A volatile TPM is lost by
-    /// any stop. State that is not on shared storage is lost if the VM boots on a host that does not report having it.
+    /// any stop. Other state that is not saved on shared storage exists only on the hosts that report a finding about it,
+    /// so it is lost if the VM boots on another host.
     private boolean losesState(VmFinding finding) {
         if (!finding.kind().isOfState()) return false;
         if (finding.kind() == Kind.TPM_VOLATILE && stops(finding.resource())) return true;
@@ -108,14 +109,12 @@ record GuestLosses(ChangePlan plan) {
         return findings()
                 .flatMap(it -> {
                     if (losesState(it)) return Stream.of("Warning: " + loss(it));
-                    // An unsaved change matters if the VM stops; an obstacle to migration if it
-                    // migrates.
+                    boolean hindersMigration =
+                            it.kind() == Kind.SNAPSHOTS || it.kind() == Kind.CANNOT_MIGRATE;
                     boolean matters =
                             it.kind().isUnsavedChange()
                                     ? stops(it.resource())
-                                    : (it.kind() == Kind.SNAPSHOTS
-                                                    || it.kind() == Kind.CANNOT_MIGRATE)
-                                            && migrates(it.resource());
+                                    : hindersMigration && migrates(it.resource());
                     return matters
                             ? Stream.of(
                                     "Warning: %s. %s"

@@ -121,17 +121,16 @@ final class HostLosses {
             return Optional.of(new HostLoss.StayDown(host, resourcesOn(host)));
         Votes remainingVotes = votes.without(List.of(host));
         QuorumLoss onQuorumLoss = snapshot.quorumLoss();
-        // A tie is not counted as a loss of the quorum; `unknown()` reports it. The reset by SBD
-        // depends on Corosync's two_node, so it is predicted only if Corosync has reported its
-        // votes: two hosts may have a quorum device instead.
+        // A tie is not counted as a loss of the quorum; `unknown()` reports it.
         boolean losesQuorum =
                 !remainingVotes.isQuorum()
                         && !remainingVotes.isTie()
                         && onQuorumLoss != QuorumLoss.IGNORE;
-        if (losesQuorum
-                || (snapshot.votes().isPresent()
-                        && onQuorumLoss.resetsDespiteQuorum(remainingVotes)))
-            return Optional.of(new HostLoss.NoQuorum(host));
+        // With Corosync's two_node, SBD resets the last host although that has the quorum. Assumed
+        // votes don't show two_node: two hosts may have a quorum device instead.
+        boolean isResetBySbd =
+                snapshot.votes().isPresent() && onQuorumLoss.resetsDespiteQuorum(remainingVotes);
+        if (losesQuorum || isResetBySbd) return Optional.of(new HostLoss.NoQuorum(host));
         return fencing.stream()
                 .filter(it -> it.host().equals(host))
                 .flatMap(it -> it.trouble().stream())
@@ -155,8 +154,8 @@ final class HostLosses {
                 LossSimulation.of(
                         host, snapshot.scheduleWithout(host), snapshot.observe(), promoted, reach);
         var lost = new HashSet<>(simulation.down());
-        // If no other host is left, the scheduler starts a VM on a host that lacks its disk or
-        // bridge. That start would fail.
+        // As a last resort, the scheduler starts a VM on an unfit host, which lacks its disk or
+        // bridge. That start would fail, so the VM counts as lost.
         for (var outage : simulation.outages())
             if (outage.to()
                     .filter(snapshot.observe().unfitTargets(outage.resource())::containsKey)
@@ -167,6 +166,7 @@ final class HostLosses {
         // The loss might interrupt a migration. The scheduler then only probes the hosts, and no
         // plan shows whether the VMs would run afterwards.
         if (!down.isEmpty() && !isSettled && isAnyMigrating()) return new HostLoss.Untried(host);
+        // Displaced resources are stopped on purpose, to make room for more important ones.
         if (!down.isEmpty())
             return simulation.displaced().containsAll(down)
                     ? new HostLoss.GiveWay(host, down)

@@ -84,24 +84,26 @@ public final class Restart {
                 .toList();
     }
 
-    /// If a restarting resource is down or can't be stopped, returns the CIB without its temporary stop.
+    /// Returns the CIB without the temporary stop of a resource that is down or can't be stopped, or whose rule has
+    /// expired.
     public static Optional<Element> due(ClusterView view) {
         Element document = view.document();
         // Before this host has joined, every resource seems stopped.
         if (!CibValues.isAnyHostOnline(document)) return Optional.empty();
 
-        // The stop ends if its rule has expired, if the resource is down, or if the resource is
-        // still active although nothing more is planned for it. In the last case it can't be
-        // stopped.
         return resources(document).stream()
                 .filter(resource ->
                         isExpired(document, resource, view.now())
                                 || ActiveOnHost.hosts(document, resource).isEmpty()
-                                || (view.isSettled(resource)
-                                        && !view.awaitsRetry()
-                                        && view.allowsChange()))
+                                || cannotBeStopped(view, resource))
                 .findFirst()
                 .map(resource -> end(document, resource));
+    }
+
+    /// Whether no stop of the active resource is planned, now or in a later retry. This counts only when the CIB can be
+    /// changed without disturbing a migration.
+    private static boolean cannotBeStopped(ClusterView view, String resource) {
+        return view.isSettled(resource) && !view.awaitsRetry() && view.allowsChange();
     }
 
     private static boolean isExpired(Element document, String resource, Instant now) {

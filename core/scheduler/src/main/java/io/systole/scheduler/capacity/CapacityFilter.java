@@ -91,7 +91,7 @@ public record CapacityFilter(List<Node> tooSmall, Optional<Node> recommended) {
                             ? -1
                             : free.apply(node).compareFreeCapacity(free.apply(best.get()));
             if (order < 0) best = Optional.of(node);
-            tied = order == 0 || (tied && order > 0);
+            if (order <= 0) tied = order == 0;
         }
         return tied ? Optional.empty() : best;
     }

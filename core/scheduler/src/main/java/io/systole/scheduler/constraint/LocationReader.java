@@ -225,6 +225,7 @@ final class LocationReader {
                         .contains(test.getOrDefault("attribute", ""));
     }
 
+    /// Parses a score. The words `red`, `yellow` and `green` stand for the scores of node health.
     private Optional<Score> parse(String text) {
         return inventory.options().health().parse(text);
     }

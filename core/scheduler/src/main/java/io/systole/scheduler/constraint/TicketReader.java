@@ -26,9 +26,10 @@ final class TicketReader {
     private final ConstraintTargets targets;
     private final Map<String, TicketState> tickets = new HashMap<>();
 
-    /// The results: the bans and freezes of resources, and below them the nodes to fence.
+    /// The bans and freezes of resources.
     final List<TicketEffect> effects = new ArrayList<>();
 
+    /// The nodes to fence because of `loss-policy=fence`.
     final List<RecoveryNeed.FencingWanted> demands = new ArrayList<>();
 
     /// Resources that must not be promoted, as named by the constraints, with the ticket that they lack.
@@ -85,12 +86,12 @@ final class TicketReader {
 
     /// Applies the constraint to one resource.
     ///
-    /// @param wanted the role that needs the ticket: `UNKNOWN` for any role; empty if it is invalid, and the constraint is
-    ///     ignored
+    /// @param constrainedRole the role that needs the ticket: `UNKNOWN` for any role; empty if it is invalid, and the
+    ///     constraint is ignored
     private void apply(
-            TicketDefinition definition, String ticket, Resource resource, Optional<Role> wanted) {
-        if (wanted.isEmpty()) return;
-        Role role = wanted.get();
+            TicketDefinition definition, String ticket, Resource resource, Optional<Role> constrainedRole) {
+        if (constrainedRole.isEmpty()) return;
+        Role role = constrainedRole.get();
         Possession possession = possessionOf(ticket);
         if (possession == Possession.GRANTED) return;
         if (role == Role.PROMOTED) unpromotable.putIfAbsent(resource, ticket);
@@ -132,14 +133,14 @@ final class TicketReader {
             if (!onlyPromotion || policy == LossPolicy.STOP) ban(primitive, ticket);
             return;
         }
-        boolean concerned = role == Role.UNKNOWN || role == activity.role();
+        boolean isInConstrainedRole = role == Role.UNKNOWN || role == activity.role();
         switch (policy) {
             case STOP -> ban(primitive, ticket);
             case DEMOTE -> {
                 if (!onlyPromotion) ban(primitive, ticket);
             }
             case FENCE -> {
-                if (!concerned) return;
+                if (!isInConstrainedRole) return;
                 ban(primitive, ticket);
                 for (Node node : activity.active())
                     demands.add(
@@ -149,7 +150,7 @@ final class TicketReader {
                                     /* considerPriorityDelay= */ false));
             }
             case FREEZE -> {
-                if (concerned) effects.add(new TicketEffect.Freeze(primitive, ticket));
+                if (isInConstrainedRole) effects.add(new TicketEffect.Freeze(primitive, ticket));
             }
         }
     }

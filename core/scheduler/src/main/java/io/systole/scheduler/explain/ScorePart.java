@@ -107,8 +107,8 @@ public record ScorePart(Kind kind, String by, Score points) {
         return parts.stream().map(ScorePart::points).reduce(Score.ZERO, Score::plus);
     }
 
-    /// Sums up equal parts. The later members of a group pass their stickiness on to the first member; that is counted as the
-    /// first member's stickiness.
+    /// Sums up equal parts. The later members of a group pass their stickiness on to the first member; such a part is
+    /// recognized by having the same points as the first member's own stickiness, and is added to that.
     static List<ScorePart> merged(List<ScorePart> parts) {
         var own = parts.stream().filter(it -> it.kind == Kind.STICKINESS).findFirst();
         var sums = new LinkedHashMap<ScorePart, Score>();

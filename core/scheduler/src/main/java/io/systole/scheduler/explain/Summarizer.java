@@ -54,9 +54,9 @@ final class Summarizer {
         if (!action.is(Task.FENCE)) return Optional.empty();
         var launcher =
                 node.isGuest() ? node.launcher().map(Resource::id) : Optional.<String>empty();
-        String what = action.meta().getOrDefault("stonith_action", "");
+        String fenceAction = action.meta().getOrDefault("stonith_action", "");
         return action.reason()
-                .map(reason -> new NodeChange.Fence(what, node.name(), launcher, reason.words()));
+                .map(reason -> new NodeChange.Fence(fenceAction, node.name(), launcher, reason.words()));
     }
 
     private void visit(Resource resource) {

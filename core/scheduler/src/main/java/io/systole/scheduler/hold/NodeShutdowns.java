@@ -90,34 +90,33 @@ record NodeShutdowns(Situation situation) {
         return false;
     }
 
-    /// Whether a pending operation, migration or backoff may yet let the node's resources migrate live. Resources on other
-    /// nodes count too, except in two lasting states: the resource has used up its migration attempts (`GivenUp`), or its
-    /// agent can't see its guest (*out of sight*), which only an operator can resolve.
+    /// Whether unfinished work may yet let the node's resources migrate live. The work of resources on this node always
+    /// counts. That of others does not count in two lasting states: the resource has used up its migration attempts
+    /// (`GivenUp`), or its agent can't see its guest (*out of sight*), which only an operator can resolve.
     private boolean isWorthWaitingFor(Node node) {
         for (Resource resource : situation.inventory().all()) {
-            if (!(resource instanceof Primitive)) continue;
+            if (!(resource instanceof Primitive) || !hasUnfinishedWork(resource)) continue;
             var activity = situation.of(resource);
             MigrationState state = activity.migration();
-            // An unfinished migration requires its resource to be on a certain node.
-            boolean isMigrationUnfinished = activity.requiredNode().isPresent();
-            // A `doubt` is an inconclusive check of changed parameters (`on-change=keep`), and an
-            // avoided target is in its backoff.
-            boolean hasUnfinishedWork =
-                    isMigrationUnfinished
-                            || activity.startPending()
-                            || activity.pending().isPresent()
-                            || activity.change()
-                                    .doubt()
-                                    .filter(InconclusiveChange::endsByItself)
-                                    .isPresent()
-                            || !activity.migrations().avoided().isEmpty();
+            boolean isOnNode = activity.active().contains(node) || state.isStrayOn(node);
             boolean isLongLasting = state.isOutOfSight() || state instanceof MigrationState.GivenUp;
-            if (hasUnfinishedWork
-                    && (!isLongLasting
-                            || activity.active().contains(node)
-                            || state.isStrayOn(node))) return true;
+            if (isOnNode || !isLongLasting) return true;
         }
         return false;
+    }
+
+    private boolean hasUnfinishedWork(Resource resource) {
+        var activity = situation.of(resource);
+        // An unfinished migration requires its resource to be on a certain node.
+        boolean isMigrationUnfinished = activity.requiredNode().isPresent();
+        boolean awaitsCheckOfChange =
+                activity.change().doubt().filter(InconclusiveChange::endsByItself).isPresent();
+        boolean isInBackoff = !activity.migrations().avoided().isEmpty();
+        return isMigrationUnfinished
+                || activity.startPending()
+                || activity.pending().isPresent()
+                || awaitsCheckOfChange
+                || isInBackoff;
     }
 
     private List<Holds.Ban> bansOnAllNodes(List<Primitive> resources) {

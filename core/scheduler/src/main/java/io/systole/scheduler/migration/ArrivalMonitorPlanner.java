@@ -77,6 +77,7 @@ public final class ArrivalMonitorPlanner {
                                 draft.order(
                                         side(monitor), side(resource, Task.STOP), OrderFlag.PLAIN);
                             });
+            // A resource that stops and starts elsewhere has no migration to check.
             case MoveKind.Cold _ -> {}
         }
     }

@@ -45,7 +45,7 @@ public final class ChangeMonitorPlanner {
     /// may not have looked for it.
     public static void confirm(
             PlanDraft draft, Situation situation, Primitive resource, Node node, int checkNumber) {
-        var probe =
+        var probeOptions =
                 OperationOptions.of(
                         situation.inventory(),
                         resource,
@@ -56,7 +56,7 @@ public final class ChangeMonitorPlanner {
         Action monitor =
                 draft.addUnindexed(resource, Task.MONITOR, InconclusiveChange.INTERVAL, node);
         monitor.setMeta(ChangeMonitor.NAME, Integer.toString(checkNumber));
-        monitor.setMeta("timeout", Long.toString(probe.timeout().toMillis()));
+        monitor.setMeta("timeout", Long.toString(probeOptions.timeout().toMillis()));
         monitor.setMeta("start-delay", "0");
         // The monitor is expected to fail. That must not leave it pending, or raise the fail count.
         monitor.setMeta("record-pending", "false");
@@ -94,9 +94,9 @@ public final class ChangeMonitorPlanner {
             var activity = situation.of(resource);
             if (!activity.change().isKept() && !drift.needsChangeMonitor(resource)) continue;
             action.setMeta(ChangeMonitor.KEPT, "1");
-            // Expect "running": a host's controller remembers the parameters of a probe that ends
-            // as expected. After an expected "not running" it would forget the former parameters of
-            // a VM that may have arrived.
+            // Let the probes of a VM in doubt expect "running". A host's controller keeps the
+            // parameters of a probe that ends as expected, for a later stop. An expected "not
+            // running" would thus replace the parameters with which an arrived VM was started.
             if (activity.isLocationUncertain()
                     && action.is(Task.MONITOR)
                     && !action.isRecurring()

@@ -76,11 +76,13 @@ record LocationDecision(
                     };
             case ABSENT ->
                     switch (elsewhere) {
+                        // The resource has left, so it may run on a target that can't be probed.
                         case RUNS, LOST -> Row.of(NOT_HERE, HERE);
                         case ABSENT -> Row.of(NOT_HERE, NOT_HERE);
                         case FAILED, OPEN -> Row.atSource(NOT_HERE);
                     };
-            // A lost node is about to be fenced. Whatever may run there counts as running.
+            // A lost source is about to be fenced. The resource counts as running there, unless the
+            // other node has found it running or failed.
             case LOST ->
                     switch (elsewhere) {
                         case RUNS -> Row.of(NOT_HERE, HERE);

@@ -67,16 +67,7 @@ final class PrimitiveOperations {
 
     private void plan() {
         draft.moves(resource, move);
-        // A leftover of a migration needs a stop. The first mark keeps that stop from making the
-        // start required, as in a restart. With the second mark, the stop also doesn't wait for the
-        // resource's dependants. That is right if the resource has to stay on a certain node for
-        // now (`requiredNode`), or is lost with its host.
-        for (Node source : activity.migrations().leftovers()) {
-            Action cleanUp = draft.obtain(resource, Task.STOP, source, Necessity.REQUIRED);
-            fenceIfUnreachable(cleanUp);
-            cleanUp.markAsAbortingMigration();
-            if (activity.requiredNode().isPresent() || isLostWithItsHost()) cleanUp.markAsCleanUp();
-        }
+        stopLeftovers();
         boolean stopNeeded = needsStop();
         // A start that is still running, or that a new agent needs, is in the graph even if
         // optional.
@@ -86,12 +77,25 @@ final class PrimitiveOperations {
         planRestart(stopNeeded || startAlreadyRequired());
         for (var change : RoleStep.from(role, nextRole))
             step(change.step(), assigned, Necessity.REQUIRED, /* restarting= */ false);
-        stopLeftoversFirst();
+        orderLeftoversFirst();
         RecurringMonitors.plan(planning, resource);
         if (move instanceof MoveKind.Live live)
             LiveMigrationActions.plan(draft, resource, live, planning.situation());
         ArrivalMonitorPlanner.plan(
                 draft, resource, move, activity, planning.situation().inventory());
+    }
+
+    /// Plans the stop of each leftover of a migration.
+    private void stopLeftovers() {
+        for (Node node : activity.migrations().leftovers()) {
+            Action cleanUp = draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
+            fenceIfUnreachable(cleanUp);
+            // Unlike the stop of a restart, this stop does not make the start required.
+            cleanUp.markAsAbortingMigration();
+            // The stop interrupts nothing if the resource has to stay on a certain node for now, or
+            // is lost with its host. It then doesn't wait for the resource's dependants.
+            if (activity.requiredNode().isPresent() || isLostWithItsHost()) cleanUp.markAsCleanUp();
+        }
     }
 
     /// Whether the resource is active only on lost hosts. Fencing deletes the record of the resource's migration. A paused domain
@@ -108,7 +112,7 @@ final class PrimitiveOperations {
 
     /// Stops the leftovers of a migration before the failed resource itself. Otherwise a paused domain on another host would be
     /// mistaken for the resource.
-    private void stopLeftoversFirst() {
+    private void orderLeftoversFirst() {
         if (!activity.failed()
                 || !planning.situation()
                         .inventory()
@@ -161,8 +165,9 @@ final class PrimitiveOperations {
         return clean > 1;
     }
 
-    /// Whether an earlier stage has made the start of a running resource required, because its definition has changed. To
-    /// find out, this obtains the start, and so creates it as an optional action if it is missing.
+    /// Whether an earlier stage has made the start required, because the definition has changed. This is tested only for a
+    /// running instance of a promotable clone, whose roles are those above `STARTED`. The test obtains the start, and so
+    /// creates it as an optional action if it is missing.
     private boolean startAlreadyRequired() {
         boolean mayRestart =
                 !isMoving()
@@ -220,19 +225,19 @@ final class PrimitiveOperations {
 
     /// Plans a stop on each node where the resource is active. If a half-done migration is resumed, its target is spared.
     private void stop(Necessity need, boolean restarting) {
-        Optional<Node> target =
+        Optional<Node> resumedTarget =
                 move instanceof MoveKind.Live(var _, var to, var resumed) && resumed
                         ? Optional.of(to)
                         : Optional.empty();
         for (Node node : List.copyOf(activity.active())) {
             if (isExpected(node, restarting)) continue;
-            if (target.filter(node::equals).isPresent() && assigned.equals(target)) continue;
+            if (resumedTarget.filter(node::equals).isPresent() && assigned.equals(resumedTarget)) continue;
             Action stop =
                     draft.obtain(
                             resource,
                             Task.STOP,
                             node,
-                            target.isPresent() ? Necessity.REQUIRED : need);
+                            resumedTarget.isPresent() ? Necessity.REQUIRED : need);
             fenceIfUnreachable(stop);
             if (assigned.isEmpty()) stop.setReason(ActionReason.Own.NO_NODE);
             else if (restarting && stopsOnlyUnexpected)

@@ -76,7 +76,7 @@ public final class ActionSelection {
         for (Action action : chosen) chosenIds.set(action.id());
         for (Action action : chosen) {
             boolean stops = action.is(Task.STOP) && !action.isPseudo();
-            if (!stops && !arrivesBeforeFencing(action)) continue;
+            if (!stops && !arrivesOnEvacuatedNode(action)) continue;
             for (Relation relation : action.before()) {
                 Action first = relation.other();
                 if (relation.isTaken()
@@ -87,8 +87,9 @@ public final class ActionSelection {
         }
     }
 
-    /// Whether both actions are stops on a node that shuts down, and `stop` belongs to a managed resource. Then the node is
-    /// reachable, and `stop` is missing only because it waits for a blocked stop.
+    /// Whether `then` must keep waiting for the missing `stop`. That is so if both are stops on a node that shuts down, and
+    /// `stop` belongs to a managed resource: the node is reachable, and `stop` is missing only because it waits for a
+    /// blocked stop itself.
     private boolean waitsForBlockedStop(Action stop, Action then) {
         return then.is(Task.STOP)
                 && stop.node().equals(then.node())
@@ -96,7 +97,7 @@ public final class ActionSelection {
                 && stop.primitive().filter(assignment::isManaged).isPresent();
     }
 
-    private boolean arrivesBeforeFencing(Action action) {
+    private boolean arrivesOnEvacuatedNode(Action action) {
         return action.is(Task.MIGRATE_FROM)
                 && action.node().filter(node -> assignment.of(node).isBeingEvacuated()).isPresent();
     }
@@ -168,7 +169,8 @@ public final class ActionSelection {
         if (action.mayRunOnDc()) return true;
         Node node = action.node().get();
         var condition = assignment.of(node);
-        // A guest node need not be online yet, because the same transition may start it.
+        // A guest node need not be online yet, because the same transition may start it. One that
+        // must be fenced (`needsReset`) is treated like any other node.
         if (node.isGuest() && !condition.contact().needsReset()) return true;
         return condition.online() && (!condition.unclean() || isEvacuation(action, condition));
     }

@@ -115,7 +115,7 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
             TaskName task = ofPrimitives ? taskOf(action).atomic() : taskOf(action);
             boolean required = false;
             boolean runnable = false;
-            if (!isMilestone(task)) return stored(action);
+            if (!followsFromInstances(task)) return stored(action);
             for (Resource instance : instances) {
                 var known = find(instance, task, ofPrimitives ? node : Optional.empty());
                 if (known.isEmpty()) continue;
@@ -131,7 +131,7 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
         }
 
         /// Whether a collective and its instances both have this task, so that the one can be derived from the others.
-        private static boolean isMilestone(TaskName task) {
+        private static boolean followsFromInstances(TaskName task) {
             return switch (task.atomic()) {
                 case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.NOTIFY, Task.MONITOR ->
                         true;

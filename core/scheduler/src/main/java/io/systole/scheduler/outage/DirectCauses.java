@@ -61,6 +61,7 @@ final class DirectCauses {
                 case Difference.AgentChanged(var resource, _) -> replaced.add(resource);
                 case Difference.Replaced(var resource, _) -> replaced.add(resource);
                 case Difference.RestartNeeded(var resource, var task, _) -> {
+                    // For any other task, only a recurring operation is run again.
                     if (task.equals(Task.START)) changed.add(resource);
                 }
                 case Difference.StopNeeded(var resource, _) -> changed.add(resource);
@@ -88,9 +89,9 @@ final class DirectCauses {
                 : InterruptionCause.RELOCATED;
     }
 
-    /// Returns the resources that a [DirectedMove] sends to the node that `resource` loses. If `resource` gets another node, only
-    /// resources of a higher priority count, because only a higher priority is consent to a restart.
-    /// A resource that already runs there without a failure displaces nothing.
+    /// Returns the resources that take the node of `resource`, because a cheaper alternative plan sends them there
+    /// ([DirectedMove.Spares]). If `resource` gets another node, only those of a higher priority count, because only a
+    /// higher priority is consent to a restart. A resource that already runs there without a failure takes nothing.
     List<Primitive> displacing(Primitive resource) {
         var home = situation.currentNode(resource).filter(it -> assignment.of(it).isUsable());
         if (home.isEmpty() || home.equals(assignment.node(resource))) return List.of();
@@ -117,12 +118,12 @@ final class DirectCauses {
         if (activity.failed()) return Optional.of(InterruptionCause.FAILED);
         // The second node of an unfinished or unresolved migration doesn't count, nor does a
         // leftover.
-        boolean isActiveTwice =
+        long activeNodes =
                 activity.active().stream()
-                                        .filter(it ->
-                                                !activity.migrations().leftovers().contains(it))
-                                        .count()
-                                > 1
+                        .filter(it -> !activity.migrations().leftovers().contains(it))
+                        .count();
+        boolean isActiveTwice =
+                activeNodes > 1
                         && activity.halfDone().isEmpty()
                         && !activity.isLocationUncertain();
         if (isActiveTwice) return Optional.of(InterruptionCause.ACTIVE_TWICE);
@@ -138,7 +139,7 @@ final class DirectCauses {
         if (isStoppedByDrain(resource)) return Optional.of(InterruptionCause.DRAIN_STOPS);
         if (displaced.contains(resource) && effects.live(resource).isEmpty())
             return Optional.of(InterruptionCause.DISPLACED);
-        if (restarts(resource)) return Optional.of(InterruptionCause.DEFINITION_CHANGED);
+        if (isInterruptedByChange(resource)) return Optional.of(InterruptionCause.DEFINITION_CHANGED);
         return activity.startPending()
                 ? Optional.of(InterruptionCause.START_UNFINISHED)
                 : Optional.empty();
@@ -166,8 +167,8 @@ final class DirectCauses {
                 && assignment.node(resource).filter(node -> node != home).isPresent();
     }
 
-    /// Whether the resource's definition has changed, and it would keep running on its node otherwise.
-    private boolean restarts(Primitive resource) {
+    /// Whether a changed definition is the cause: the resource is [#replaced], or it is [#changed] and keeps its node.
+    private boolean isInterruptedByChange(Primitive resource) {
         boolean stays =
                 plan.moves().get(resource.index()) instanceof MoveKind.None
                         && assignment.node(resource).isPresent();

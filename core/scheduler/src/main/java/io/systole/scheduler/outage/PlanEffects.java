@@ -76,7 +76,7 @@ final class PlanEffects {
     }
 
     /// Returns how the resource is interrupted, if it is. A stop on one node is no interruption if the resource keeps running on
-    /// another.
+    /// another, and is not started again.
     Optional<Break> interruption(Primitive resource) {
         var activeNodes = activeNodes(resource);
         if (activeNodes.isEmpty() || live(resource).isPresent()) return Optional.empty();

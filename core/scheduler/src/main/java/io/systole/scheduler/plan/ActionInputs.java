@@ -18,8 +18,9 @@ import java.util.function.Predicate;
 /// @param notBlocking a relation that has only these flags is ignored if its first action can't run
 /// @param isUnrecoverable whether a resource has failed and is unmanaged
 public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecoverable) {
-    /// Returns the rules for a policy. In Pacemaker, an action waits forever for an unrunnable action if the two are serialized,
-    /// or if their order was derived for a live migration. Under `continuity` such an order is ignored.
+    /// Returns the rules for a policy. In Pacemaker, an action waits forever for an unrunnable action if the two are
+    /// serialized (`SERIAL`), or if their order was derived for a live migration (`YIELDS`, `FIRST_NOT_MIGRATING`). Under
+    /// `continuity` such an order is ignored.
     public static ActionInputs under(Policy policy, Predicate<Resource> isUnrecoverable) {
         // These flags only put actions in sequence or into the graph, so they block under no
         // policy.
@@ -41,10 +42,12 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
         if (relation.isDisabled()) return false;
         Action first = relation.other();
         if (!first.isRunnable()) {
-            // If a resource doesn't migrate live after all, others wait for its stop instead.
+            // `first` is a migration that won't happen. `then` waits for that resource's stop
+            // instead.
             if (relation.has(OrderFlag.LEAVES_FIRST) && first.task().isMigration()) return false;
             if (relation.flags().isWithin(notBlocking)) return false;
-            // These flags have already decided whether `then` can run without `first`.
+            // For these two flags, the propagation of orders has already decided whether `then`
+            // can run without `first`.
             if (relation.has(OrderFlag.GATE_COUNT) || relation.has(OrderFlag.MIGRATION_CHAIN))
                 return false;
         }
@@ -56,7 +59,7 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
         // migration.
         if (relation.flags().isJust(OrderFlag.PLAIN)
                 && first.isMigratable()
-                && first.key().endsWith("_stop_0")) return false;
+                && isStop(first)) return false;
         if (relation.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET))
             return acceptsCapacity(relation, first, then);
         // Such an order applies only if `first` is required and on the same node.
@@ -110,12 +113,16 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
         return applies;
     }
 
+    private static boolean isStop(Action action) {
+        return action.key().endsWith("_stop_0");
+    }
+
     /// Whether `then` belongs to a clone, and `first` stops a failed, unmanaged resource. The clone doesn't wait for that stop.
     private boolean isImpossibleStop(Action first, Action then) {
         return first.resource().isPresent()
                 && then.resource().orElse(null) instanceof Clone
                 && !first.isOfSameResourceAs(then)
-                && first.key().endsWith("_stop_0")
+                && isStop(first)
                 && isUnrecoverable.test(first.resource().get());
     }
 }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The mutable plan to which the scheduler's stages add actions and the orders between them. Nothing is ever removed; [#freeze]
-/// turns the draft into an [ActionPlan].
+/// The mutable plan to which the scheduler's stages add actions and the orders between them. No action or order is ever
+/// removed. [#freeze] turns the draft into an [ActionPlan].
 ///
 /// Actions are numbered in the order in which they were first requested, and orders are applied in the order in which they were
 /// added. To *obtain* an action means to create it, or to return the existing one for the same resource, task, interval and
@@ -139,6 +139,7 @@ public final class PlanDraft {
         details.metaOf(resource, task, interval, key).forEach(action::setMeta);
         action.setPrerequisite(details.prerequisiteOf(resource, task));
         if (necessity == Necessity.REQUIRED) action.require();
+        // The DC can delete a history even if its node is offline.
         if (task.equals(Task.FORGET_HISTORY)) action.allowOnDc();
         register(action);
 
@@ -168,19 +169,17 @@ public final class PlanDraft {
     /// Applies the requested necessity. An unmanaged resource is only monitored, so its non-recurring operations become
     /// optional.
     private void updateNecessity(Action action, Resource resource, Necessity necessity) {
-        boolean isUnmanaged =
-                !details.isManaged(resource)
-                        && action.node().isPresent()
-                        && !action.isPseudo()
-                        && !action.meta().containsKey("interval");
-        if (isUnmanaged) action.makeOptional();
+        boolean isUnmanagedOperation =
+                !details.isManaged(resource) && action.node().isPresent() && !action.isPseudo();
+        boolean hasInterval = action.meta().containsKey("interval");
+        if (isUnmanagedOperation && !hasInterval) action.makeOptional();
         else if (necessity == Necessity.REQUIRED) action.require();
     }
 
     private void updateRunnable(Action action) {
         switch (readiness.of(action)) {
-            case Readiness.Verdict.Ready(var forget) -> {
-                if (forget) action.forgetReason();
+            case Readiness.Verdict.Ready(var forgetReason) -> {
+                if (forgetReason) action.forgetReason();
                 action.setRunnable(true);
             }
             case Readiness.Verdict.Blocked(var reason) -> {

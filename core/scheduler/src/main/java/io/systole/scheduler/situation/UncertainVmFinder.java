@@ -44,7 +44,7 @@ public final class UncertainVmFinder {
             case MigrationState.StillCopying it ->
                     Optional.of(finder.stillCopying(it.source(), it.target()));
             case MigrationState.PossiblyCopying it -> Optional.of(finder.possiblyCopying(it));
-            case MigrationState.Uncertain _ -> finder.outlivingAgent();
+            case MigrationState.Uncertain _ -> finder.copyingAfterTimeout();
             // No migration is in doubt, but a change of the parameters may be.
             default ->
                     activity.change()
@@ -52,7 +52,7 @@ public final class UncertainVmFinder {
                             .flatMap(doubt ->
                                     situation
                                             .currentNode(resource)
-                                            .map(node -> finder.changed(doubt, node)));
+                                            .map(node -> finder.unconfirmedChange(doubt, node)));
         };
     }
 
@@ -65,8 +65,8 @@ public final class UncertainVmFinder {
         MigrationState state = activity.migration();
         List<Node> hosts = reports.stream().map(RunningReport::host).toList();
         boolean isHidden = reports.stream().anyMatch(it -> it.fact().isHidden());
-        // A report on one host is expected during a migration, or where the histories show the VM.
-        // It is not if the guest is hidden from its agent.
+        // Reports from several hosts always mean a stray guest. A single report is explained if the
+        // VM is migrating or in doubt, or if the histories show it there and its agent can see it.
         boolean isExplained =
                 state.route().isPresent()
                         || state.isInDoubt()
@@ -75,7 +75,7 @@ public final class UncertainVmFinder {
             return Optional.empty();
         // If the histories show the VM on another host, it runs twice. But nothing monitors a VM in
         // maintenance mode, so that one may have been migrated by hand.
-        Optional<NodeName> recorded =
+        Optional<NodeName> alsoRunsOn =
                 situation
                         .currentNode(vm)
                         .filter(it -> hosts.size() == 1 && !hosts.contains(it))
@@ -90,7 +90,7 @@ public final class UncertainVmFinder {
                 new StrayGuest(
                         vm.id(),
                         hosts.stream().map(Node::name).toList(),
-                        recorded,
+                        alsoRunsOn,
                         isHidden,
                         stopCommand));
     }
@@ -146,7 +146,7 @@ public final class UncertainVmFinder {
 
     /// Handles a timed-out `migrate_to` whose transfer may continue in libvirt. The VM is reported as still copying even while
     /// the hosts are probed again.
-    private Optional<UncertainVm> outlivingAgent() {
+    private Optional<UncertainVm> copyingAfterTimeout() {
         var inventory = situation.inventory();
         return situation.failedOperations().stream()
                 .filter(it ->
@@ -207,7 +207,7 @@ public final class UncertainVmFinder {
     }
 
     /// Describes a VM that keeps running although its agent can't confirm its changed parameters.
-    private UncertainVm changed(InconclusiveChange doubt, Node node) {
+    private UncertainVm unconfirmedChange(InconclusiveChange doubt, Node node) {
         String repair = "correct the parameters or the file they name";
         return uncertainVm(
                 node,

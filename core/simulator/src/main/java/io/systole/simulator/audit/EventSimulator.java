@@ -40,14 +40,14 @@ final class EventSimulator {
         /// Returns the outages that the event on this host causes. It leaves out the resources that are interrupted even
         /// without the event, except healthy ones that run only on this host.
         List<Outage> additional(List<Outage> outages, NodeName host) {
-            var known =
+            var interruptedAnyway =
                     outcomes.stream()
                             .filter(it ->
                                     it.disturbed()
                                             && !(it.healthy() && it.before().equals(List.of(host))))
                             .map(Outcome::resource)
                             .collect(Collectors.toSet());
-            return outages.stream().filter(it -> !known.contains(it.resource())).toList();
+            return outages.stream().filter(it -> !interruptedAnyway.contains(it.resource())).toList();
         }
     }
 
@@ -83,7 +83,8 @@ final class EventSimulator {
         return Simulation.schedule(cib, List.of(), policy, present);
     }
 
-    /// Returns the resources that should run, but of which no instance runs both before and after the plan without an event.
+    /// Returns the enabled resources that are down even without an event: no instance is active now and healthy after the
+    /// plan. Fence devices are left out.
     List<String> down(Policy policy) {
         Observation state = baseline(policy).state();
         var up =
@@ -115,6 +116,7 @@ final class EventSimulator {
                 : Simulation.schedule(cib, List.of(event.to(host)), policy, present);
     }
 
+    /// Plans the return of the host after its drain. [Switchovers] adjusts the promotion scores, as real agents would have.
     private Schedule returnAfter(Schedule drain, NodeName host) {
         return Simulation.schedule(
                 Switchovers.after(drain),
@@ -181,10 +183,10 @@ final class EventSimulator {
             List<Outage> outages,
             List<HeldResource> stays,
             List<EventImpact.Unpromoted> unpromoted) {
-        List<Outage> surprises =
+        List<Outage> unexpected =
                 new UnexpectedOutages(host, event, plan.explanation()).among(outages);
         return new EventImpact(
-                host, event, plan.input().policy(), outages, surprises, stays, unpromoted);
+                host, event, plan.input().policy(), outages, unexpected, stays, unpromoted);
     }
 
     /// Returns the resources that stay on the host, because they are held, blocked or unmanaged.

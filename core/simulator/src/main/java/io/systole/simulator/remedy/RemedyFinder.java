@@ -44,7 +44,7 @@ final class RemedyFinder {
     /// What the remedies are to achieve.
     private final Goal goal;
 
-    private final Set<NodeName> given;
+    private final Set<NodeName> assumedGone;
 
     /// @param given nodes whose drain or loss the query assumes; no remedy may undo that drain or loss
     RemedyFinder(ConfiguredIds configured, Schedule schedule, Goal goal, Set<NodeName> given) {
@@ -54,7 +54,7 @@ final class RemedyFinder {
         this.placement = new PlacementRemedies(configured, plan, goal);
         this.policy = schedule.input().policy();
         this.goal = goal;
-        this.given = given;
+        this.assumedGone = given;
     }
 
     List<Remedy> of(List<Cause> causes) {
@@ -91,7 +91,8 @@ final class RemedyFinder {
                                 remedies.meta(name, "on-drain", "stop", harm)));
     }
 
-    /// Proposes `on-drain=stay` for a resource that a drain stops because no other host may run it.
+    /// Proposes `on-drain=stay` for a resource that a drain stops because no other host may run it. Clone instances whose
+    /// id differs from their name are left out.
     private Stream<Remedy> stayInsteadOfStopping() {
         return goal.outcomes(plan).stream()
                 .filter(it ->
@@ -114,6 +115,7 @@ final class RemedyFinder {
             case Reason.PromotionLocation it -> weakenLocation(it.by(), cause);
             case Reason.NotNamed(var name, var node) ->
                     remedies.location(name, node, Score.ZERO, Role.STARTED);
+            // If the failures are known, they are causes of their own, and get the remedy.
             case Reason.TooManyFailures it ->
                     when(cause.because().isEmpty(), repair(it.resource(), it.node(), Task.MONITOR));
             case Reason.Failure it -> ofFailure(it);
@@ -164,7 +166,7 @@ final class RemedyFinder {
                                     "if its hosts can migrate it live",
                                     remedies.meta(it.resource(), "allow-migrate", "true")));
             // The resource is held to avoid an outage of `other`. Consent to that outage releases
-            // it.
+            // it, unless the hold also results from a running start or a resource in doubt.
             case Reason.Spared(var other) ->
                     when(
                             other.healthy()
@@ -187,13 +189,14 @@ final class RemedyFinder {
             case Reason.NoFenceDevice() ->
                     RemedyFactory.manual(
                             "configure a fence device", Harm.SETTING, new Change.FenceDevice());
+            // `freeze` is of no use if SBD resets a host without quorum anyway.
             case Reason.NoQuorum it ->
                     Stream.concat(
                             when(
                                     !configured.resetsWithoutQuorum(),
                                     remedies.option("no-quorum-policy", "freeze")),
                             when(
-                                    Collections.disjoint(it.nodes(), given),
+                                    Collections.disjoint(it.nodes(), assumedGone),
                                     remedies.start(it.nodes(), /* isQuorum= */ true)));
             case Reason.Unfencing(var name) ->
                     provided(
@@ -203,12 +206,12 @@ final class RemedyFinder {
             case Reason.Outweighed it ->
                     Stream.concat(
                             placement.prefer(it.resource(), it.node(), it.otherScore()),
-                            preferences(it.otherContributions(), cause));
+                            weakenPreferences(it.otherContributions(), cause));
             case Reason.MerePreference it ->
                     Stream.of(
                                     placement.move(it.resource(), it.node()),
                                     remedies.meta(it.partner(), "on-preference", "relocate"),
-                                    preferences(it.contributions(), cause))
+                                    weakenPreferences(it.contributions(), cause))
                             .flatMap(Function.identity());
             case Reason.FewFailures it -> remedies.meta(it.resource(), "migration-threshold", "1");
             // If the defaults disable all resources, only this one needs to be enabled.
@@ -220,7 +223,7 @@ final class RemedyFinder {
                                                     && setting.resource().isEmpty()),
                             remedies.meta(name, "target-role", "Started", Harm.NONE));
             case Reason.Tied it -> placement.prefer(it.resource(), it.node(), it.score());
-            case Reason.Stays it -> preferences(it.contributions(), cause);
+            case Reason.Stays it -> weakenPreferences(it.contributions(), cause);
             case Reason.PromotionScore it ->
                     when(
                             it.score().map(Score::isNegative).orElse(true),
@@ -244,6 +247,7 @@ final class RemedyFinder {
                             name.equals("maintenance-mode"),
                             RemedyFactory.option(name, "false", Harm.NONE));
             case Reason.MigrationFailed it -> placement.afterFailure(it);
+            // Systole itself removes the constraint of a MOVE when the resource has arrived.
             case Reason.Requested it ->
                     when(
                             it.request().kind() != RequestedLocation.Kind.MOVE,
@@ -312,9 +316,11 @@ final class RemedyFinder {
         return remedies.map(it -> it.provided(condition));
     }
 
+    /// Proposes to bring the node back into service, unless the query assumes its drain or loss. For a lost cluster node it
+    /// is enough to confirm that it is off, unless the goal is that a resource may run on a certain node.
     private Stream<Remedy> ofNode(Reason.NodeUnfit unfit) {
         NodeName node = unfit.node();
-        if (given.contains(node) && unfit.state() != Reason.NodeState.MAINTENANCE)
+        if (assumedGone.contains(node) && unfit.state() != Reason.NodeState.MAINTENANCE)
             return Stream.empty();
         return switch (unfit.state()) {
             case UNCLEAN ->
@@ -345,7 +351,7 @@ final class RemedyFinder {
         var remote = new NodeName(failure.resource());
         if (configured.hosts().contains(remote) && !configured.clusterNodes().contains(remote))
             return when(
-                    !given.contains(remote),
+                    !assumedGone.contains(remote),
                     remedies.cleanUp(
                             failure.resource(),
                             failure.node(),
@@ -414,7 +420,7 @@ final class RemedyFinder {
     /// Proposes to weaken or delete a location constraint. Skips the constraints that a command or DRBD has created, because they
     /// have remedies of their own.
     private Stream<Remedy> weakenLocation(ScorePart part, Cause cause) {
-        boolean hasOwn =
+        boolean hasOwnRemedy =
                 cause.because().stream()
                         .map(Cause::reason)
                         .anyMatch(it ->
@@ -424,7 +430,7 @@ final class RemedyFinder {
 
         var milder = when(part.points().isInfinity(), remedies.finite(part.by(), MILD_PREFERENCE));
         return when(
-                part.kind() == ScorePart.Kind.LOCATION && part.isConstraint() && !hasOwn,
+                part.kind() == ScorePart.Kind.LOCATION && part.isConstraint() && !hasOwnRemedy,
                 Stream.concat(
                         milder,
                         provided(
@@ -432,7 +438,7 @@ final class RemedyFinder {
                                 remedies.delete(part.by(), Harm.CONCESSION))));
     }
 
-    private Stream<Remedy> preferences(List<ScorePart> parts, Cause cause) {
+    private Stream<Remedy> weakenPreferences(List<ScorePart> parts, Cause cause) {
         return parts.stream()
                 .filter(it -> it.kind() == ScorePart.Kind.LOCATION && it.points().points() > 0)
                 .flatMap(it -> weakenLocation(it, cause));
@@ -470,7 +476,7 @@ final class RemedyFinder {
         Outcome other = follows.partnerOutcome();
         if (follows.tie() != Reason.Tie.AFTER) return Stream.empty();
 
-        String time = other.healthy() ? " for a while" : "";
+        String forAWhile = other.healthy() ? " for a while" : "";
         return follows.bond().flatMap(it -> configured.constraint(it.id())).stream()
                 .flatMap(order -> {
                     String then =
@@ -479,12 +485,12 @@ final class RemedyFinder {
                                     .orElse(follows.resource());
                     String condition =
                             "if %s can run without %s%s"
-                                    .formatted(then, order.attribute("first", other.name()), time);
+                                    .formatted(then, order.attribute("first", other.name()), forAWhile);
                     List<String> later = configured.laterInSets(order);
                     // A chain of VMs usually only staggers their starts.
                     boolean isChain = later.size() > 1 && configured.isVm(other.name());
-                    boolean isMild =
-                            other.resource().equals(other.name()) && (other.healthy() || isChain);
+                    boolean isInstance = !other.resource().equals(other.name());
+                    boolean isMild = !isInstance && (other.healthy() || isChain);
                     return Stream.concat(
                             provided(
                                     condition,
@@ -497,7 +503,7 @@ final class RemedyFinder {
                                             : "if %s can each run without those before it%s"
                                                     .formatted(
                                                             NameList.and(later, later.size()),
-                                                            time),
+                                                            forAWhile),
                                     remedies.optional(
                                             order.id(),
                                             isMild ? Harm.RELAXATION : Harm.LAST_RESORT)));

@@ -59,7 +59,8 @@ record Xl(HostSystem host) {
     }
 
     /// Decodes the six flags of `xl list`: running, blocked, paused, shut down, the reason of the shutdown, and dying. The
-    /// reason `s` means suspended.
+    /// reason `s` means suspended. The first two flags are ignored, because a live guest alternates between them. Any other
+    /// shutdown, and a dying domain, count as ended.
     private static State state(String flags) {
         if (flags.endsWith("----")) return State.RUNNING;
         if (flags.endsWith("p---")) return State.PAUSED;
@@ -102,7 +103,8 @@ record Xl(HostSystem host) {
             // Skip the extra domain of a migration: its guest is counted on the other host.
             else if (XenDomain.guest(row.name).equals(row.name)) {
                 otherSeconds += row.counter.cpuSeconds();
-                if (row.id != 0 || isDom0Fixed) otherMemory += row.counter.memory();
+                boolean isDom0 = row.id == 0;
+                if (!isDom0 || isDom0Fixed) otherMemory += row.counter.memory();
             }
         }
         var capacity =

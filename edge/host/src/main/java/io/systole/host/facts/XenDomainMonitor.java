@@ -44,7 +44,7 @@ public final class XenDomainMonitor {
 
     /// A random id of this process. It is part of the unique mark that this host gives each leftover domain. The guest's
     /// host repeats the mark in its own report, which proves that it has checked the guest after the leftover appeared.
-    private final String run = Long.toHexString(new Random().nextLong());
+    private final String processId = Long.toHexString(new Random().nextLong());
 
     /// The messages of the last poll, which are not logged again.
     private List<String> logged = List.of();
@@ -68,6 +68,7 @@ public final class XenDomainMonitor {
     public void update(NodeName thisHost) {
         Instant began = clock.instant();
         if (!schedule.isDue(document.get(), began)) {
+            // With nothing to poll for, the failure of an earlier poll no longer matters.
             if (schedule.isIdle()) status.succeeded();
             return;
         }
@@ -113,6 +114,8 @@ public final class XenDomainMonitor {
         return all;
     }
 
+    /// Returns the reports about this host's domains. There are none unless a domain here is paused or in transit, or a
+    /// host has published a report that this host may have to confirm.
     private List<XenDomainReport> ownReports(NodeName thisHost, List<XenDomainReport> received)
             throws IOException {
         Element before = document.get();
@@ -127,8 +130,10 @@ public final class XenDomainMonitor {
             it.resource()
                     .filter(uncloned::contains)
                     .ifPresent(vm -> resources.put(XenDomain.guest(it.name()), vm));
-        // A domain first seen during a migration is part of that migration, not a leftover.
-        return XenDomainFilter.of(thisHost, received, domains, resources, run).stream()
+        // A domain that is not reported yet is skipped while its VM migrates: it is part of that
+        // migration. The CIB is read before and after the listing, because a migration may begin
+        // or end meanwhile.
+        return XenDomainFilter.of(thisHost, received, domains, resources, processId).stream()
                 .filter(it ->
                         received.contains(it)
                                 || !(XenResources.isMigrating(before, it.resource())

@@ -59,10 +59,10 @@ public final class HookTrial {
 
     /// @param root the directory that holds `run`
     public HookTrial(Programs programs, Path root) {
-        var notes = new HelperDirectories(root);
+        var directories = new HelperDirectories(root);
         this.programs = programs;
-        this.definition = notes.untilReboot(NAME + ".xml");
-        this.reached = notes.untilReboot("hook-reached");
+        this.definition = directories.untilReboot(NAME + ".xml");
+        this.reached = directories.untilReboot("hook-reached");
     }
 
     /// Called from the hook. If this is the trial's domain, notes that the helper was reached.

@@ -21,7 +21,7 @@ final class StateFiles {
     private final StateCopy copy;
 
     /// The directory on shared storage that has a subdirectory for each guest.
-    private final Path top;
+    private final Path sharedDirectory;
 
     private final List<StateFile> files;
 
@@ -29,7 +29,7 @@ final class StateFiles {
     StateFiles(Definition domain, StateCopy copy) {
         this.uuid = domain.uuid();
         this.copy = copy;
-        this.top = Path.of(copy.directory());
+        this.sharedDirectory = Path.of(copy.directory());
         this.files = StateFile.of(domain, copy);
     }
 
@@ -38,13 +38,13 @@ final class StateFiles {
     ///
     /// @throws IOException if they are lost
     private Optional<SavedState> open(OwnerCheck owners) throws IOException {
-        Optional<SavedState> saved = SavedState.open(top, uuid, /* creates= */ false, owners);
+        Optional<SavedState> saved = SavedState.open(sharedDirectory, uuid, /* creates= */ false, owners);
         if (saved.isPresent() && !saved.get().isBlank()) return saved;
         if (saved.isPresent()) saved.get().close();
         if (!isExpected()) return Optional.empty();
         throw new IOException(
                 "%s is %s; restore it from a backup, or give the state up with systole edit VM --sync --reset-tpm --reset-nvram"
-                        .formatted(top.resolve(uuid), saved.isEmpty() ? "missing" : "empty"));
+                        .formatted(sharedDirectory.resolve(uuid), saved.isEmpty() ? "missing" : "empty"));
     }
 
     /// Returns whether copies must exist, so that their absence is a loss. The definition says so by naming the guest's
@@ -146,7 +146,7 @@ final class StateFiles {
 
     /// Keeps the present copies as `NAME.kept`, out of the reach of later saves.
     void keepCopies() throws IOException {
-        try (SavedState saved = SavedState.openOrCreate(top, uuid)) {
+        try (SavedState saved = SavedState.openOrCreate(sharedDirectory, uuid)) {
             GuardedDirectory storage = saved.directory();
             for (StateFile file : files) {
                 String kept = file.name() + ".kept";
@@ -163,7 +163,7 @@ final class StateFiles {
     ///
     /// @param isRunning whether the guest runs here. If not, it may have run elsewhere since, so only newer files are saved
     void save(boolean isRunning) throws IOException {
-        try (SavedState saved = SavedState.openOrCreate(top, uuid)) {
+        try (SavedState saved = SavedState.openOrCreate(sharedDirectory, uuid)) {
             Optional<IOException> failure = Optional.empty();
             for (StateFile file : files)
                 try {
@@ -212,7 +212,7 @@ final class StateFiles {
     ///
     /// @param name `tpm` or `nvram`
     void reset(String name) throws IOException {
-        try (SavedState saved = SavedState.openOrCreate(top, uuid)) {
+        try (SavedState saved = SavedState.openOrCreate(sharedDirectory, uuid)) {
             saved.reset(name);
         }
     }

@@ -57,9 +57,9 @@ final class RequestSubmitter {
 
     /// An API caller can't be prompted, so the HTTP request itself says whether outages are accepted.
     ///
-    /// @param limit the only resources whose outage is accepted, if the request names them
+    /// @param acceptedNames the only resources whose outage is accepted, if the request names them
     private record Caller(
-            QueryExecutor executor, Outages outages, Optional<List<String>> limit, boolean isForced)
+            QueryExecutor executor, Outages outages, Optional<List<String>> acceptedNames, boolean isForced)
             implements RequestSubmission.Requester {
         @Override
         public Checked plan(Supplier<Checked> planning) throws InterruptedException {
@@ -75,11 +75,12 @@ final class RequestSubmitter {
                     toInterrupt.stream()
                             .filter(it ->
                                     !isAccepted
-                                            || limit.filter(names -> !names.contains(it))
+                                            || acceptedNames.filter(names -> !names.contains(it))
                                                     .isPresent())
                             .toList();
             if (isAccepted && withoutConsent.isEmpty()) return false;
-            // Name the outages without consent or, if there are none, the overridden pins.
+            // Name the outages without consent. If there are none, the caller has accepted no harm
+            // at all, so an overridden pin is refused, too.
             Stream<String> harm =
                     withoutConsent.isEmpty()
                             ? plan.overriddenPins().stream().map(ChangePlan.OverriddenPin::describe)

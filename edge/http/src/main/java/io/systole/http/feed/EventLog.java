@@ -51,6 +51,7 @@ final class EventLog {
         notifyAll();
     }
 
+    /// Formats an event with this id. The progress of a migration is sent without an id.
     private static String text(Event event, String id) {
         return text(
                 Event.name(event.getClass()),

@@ -91,6 +91,7 @@ public final class RecordReader {
     }
 
     private Object nonGenericValue(Object value, Class<?> type, String name) throws MalformedJson {
+        // A NodeName is a record, but its JSON form is a string.
         if (type.isRecord() && type != NodeName.class)
             return record(value, type.asSubclass(Record.class), "'" + name + "'");
         if (type == boolean.class || type == Boolean.class) {

@@ -26,7 +26,7 @@ public final class Schemas {
 
     /// Returns a reference to the schema of a request body, in which lists, maps and booleans are optional, too.
     public Map<String, Object> requestSchema(Class<?> type) {
-        return reference(type, Schemas::mayBeMissing);
+        return reference(type, Schemas::isOptionalInRequest);
     }
 
     /// Returns a reference to the schema of a response body.
@@ -68,7 +68,7 @@ public final class Schemas {
         return type == Optional.class || type == OptionalLong.class;
     }
 
-    private static boolean mayBeMissing(Class<?> type) {
+    private static boolean isOptionalInRequest(Class<?> type) {
         return isOptional(type) || type == List.class || type == Map.class || type == boolean.class;
     }
 

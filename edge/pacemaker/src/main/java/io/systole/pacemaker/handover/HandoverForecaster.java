@@ -69,6 +69,10 @@ public final class HandoverForecaster {
                         .toList());
     }
 
+    /// Returns the plan of one scheduler. A `Running` daemon, such as the version before an upgrade, can't be asked for
+    /// one. Its plan counts as empty, so every action of the new scheduler is reported as a difference.
+    ///
+    /// @throws ToolException if there is no plan. Its message is shown after "SCHEDULER can't plan for this cluster: "
     private Plan plan(PlanSource source, Element document, Instant now) throws ToolException {
         return switch (source) {
             case PlanSource.Running _, PlanSource.Failed _ -> Plan.NOTHING;
