@@ -58,20 +58,20 @@ public final class BillOfMaterials {
     /// Each jar must be in Maven's bill, with the same checksum.
     private static List<Component> libraries(Map<?, ?> maven, Path directory)
             throws IOException, NoSuchAlgorithmException {
-        var known = new HashMap<String, Map<?, ?>>();
+        var byChecksum = new HashMap<String, Map<?, ?>>();
         objects(maven, "components")
                 .forEach(entry ->
                         objects(entry, "hashes")
-                                .forEach(hash -> known.put(text(hash, "content"), entry)));
+                                .forEach(hash -> byChecksum.put(text(hash, "content"), entry)));
         var found = new LinkedHashMap<Map<?, ?>, Component>();
         for (Path jar : jars(directory)) {
             byte[] checksum = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar));
-            Map<?, ?> entry = known.get(HexFormat.of().formatHex(checksum));
+            Map<?, ?> entry = byChecksum.get(HexFormat.of().formatHex(checksum));
             if (entry == null)
                 throw new IOException(
                         "%s is not among the dependencies of app/packages. If it is left from an earlier build, run `mvn clean`."
                                 .formatted(jar.getFileName()));
-            found.put(entry, new Component(entry, texts(jar, LEGAL)));
+            found.put(entry, new Component(entry, readEntries(jar, LEGAL)));
         }
         return List.copyOf(found.values());
     }
@@ -82,7 +82,7 @@ public final class BillOfMaterials {
         }
     }
 
-    private static List<String> texts(Path jar, Pattern names) throws IOException {
+    private static List<String> readEntries(Path jar, Pattern names) throws IOException {
         var texts = new ArrayList<String>();
         try (var zip = new ZipFile(jar.toFile())) {
             for (ZipEntry entry :
@@ -134,7 +134,7 @@ public final class BillOfMaterials {
                                 "pkg:npm/lit-html@" + litVersion,
                                 "BSD-3-Clause",
                                 "https://lit.dev"),
-                        texts(jar, Pattern.compile("web/lib/lit-html/LICENSE"))),
+                        readEntries(jar, Pattern.compile("web/lib/lit-html/LICENSE"))),
                 new Component(
                         Component.entry(
                                 "file",
@@ -143,7 +143,7 @@ public final class BillOfMaterials {
                                 "pkg:github/Omnibus-Type/Archivo",
                                 "OFL-1.1",
                                 "https://github.com/Omnibus-Type/Archivo"),
-                        texts(jar, Pattern.compile("web/fonts/archivo-OFL.txt"))),
+                        readEntries(jar, Pattern.compile("web/fonts/archivo-OFL.txt"))),
                 new Component(
                         Component.entry(
                                 "file",
@@ -152,7 +152,7 @@ public final class BillOfMaterials {
                                 "pkg:github/IBM/plex",
                                 "OFL-1.1",
                                 "https://github.com/IBM/plex"),
-                        texts(jar, Pattern.compile("web/fonts/plex-mono-OFL.txt"))));
+                        readEntries(jar, Pattern.compile("web/fonts/plex-mono-OFL.txt"))));
     }
 
     private static Map<String, Object> bill(

@@ -40,6 +40,7 @@ final class RecheckTimer {
     /// Replaces any earlier timer. A new one is started only if the CIB has `cluster-recheck-interval=0`.
     void set(Element document, Instant when) {
         cancel();
+        // An interval of zero is "not recurring".
         boolean isOff =
                 CibValues.option(document, "cluster-recheck-interval")
                         .flatMap(Interval::parse)
@@ -60,7 +61,8 @@ final class RecheckTimer {
         waiting = Optional.empty();
     }
 
-    /// Triggers a request from `when` on, repeatedly, until a request arrives or another host has become the DC.
+    /// Triggers a request from `when` on, repeatedly, until another host has become the DC or the thread is
+    /// interrupted. Each request that arrives interrupts it, by [#cancel].
     private void remind(String dc, Instant when) {
         try {
             Thread.sleep(Duration.between(clock.instant(), when));
@@ -75,6 +77,7 @@ final class RecheckTimer {
         }
     }
 
+    /// Returns the state of the controller, such as `S_IDLE`, or an empty text if the query fails.
     private String state(String dc) {
         try {
             return tools.controllerState(dc);

@@ -46,7 +46,7 @@ public final class ReportText {
 
     private void print() {
         if (extras.contains(Extra.QUIET)) {
-            printNumbers();
+            printScoresAndUtilization();
             return;
         }
         printTime();
@@ -56,7 +56,7 @@ public final class ReportText {
         printStatus("Current cluster status", report.before(), status);
         printModifications();
         if (report.schedule().isEmpty()) return;
-        printNumbers();
+        printScoresAndUtilization();
         printSummary(report.schedule().get());
         report.execution().ifPresent(this::printExecution);
         report.after()
@@ -101,7 +101,7 @@ public final class ReportText {
         printTime();
     }
 
-    private void printNumbers() {
+    private void printScoresAndUtilization() {
         if (report.schedule().isEmpty()) return;
         var explanation = report.schedule().get().explanation();
         boolean scores = extras.contains(Extra.SCORES);

@@ -59,9 +59,9 @@ final class SimulatedCibManager {
                 Element.of("node_state", "id", node.id(), "uname", node.name().value());
         UnaryOperator<Element> changed =
                 state -> {
-                    var record = new NodeStateEditor(state);
-                    change.accept(record);
-                    return record.freeze();
+                    var editor = new NodeStateEditor(state);
+                    change.accept(editor);
+                    return editor.freeze();
                 };
         write(
                 present.changingChild(

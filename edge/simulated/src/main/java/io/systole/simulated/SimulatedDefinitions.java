@@ -26,7 +26,7 @@ public final class SimulatedDefinitions implements ActualResources.Listener {
     private final Map<NodeName, DefinitionHost> hosts = new LinkedHashMap<>();
 
     /// What each starting VM has read. The guest boots from this copy, even if the file changes during the start.
-    private final Map<String, Read> starting = new HashMap<>();
+    private final Map<String, Read> readAtStart = new HashMap<>();
 
     private UnaryOperator<DefinitionHelper> alteration = it -> it;
 
@@ -75,17 +75,17 @@ public final class SimulatedDefinitions implements ActualResources.Listener {
 
     @Override
     public void starting(String resource, NodeName host) {
-        starting.remove(resource);
+        readAtStart.remove(resource);
         host(host)
                 .copies()
                 .of(resource)
-                .ifPresent(it -> starting.put(resource, new Read(it, cluster.now())));
+                .ifPresent(it -> readAtStart.put(resource, new Read(it, cluster.now())));
     }
 
     @Override
     public void started(String resource, NodeName host) {
-        if (!starting.containsKey(resource)) starting(resource, host);
-        Read read = starting.remove(resource);
+        if (!readAtStart.containsKey(resource)) starting(resource, host);
+        Read read = readAtStart.remove(resource);
         if (read != null)
             guest(resource).boot(host, SimulatedGuest.parse(read.copy.text()), read.at);
     }

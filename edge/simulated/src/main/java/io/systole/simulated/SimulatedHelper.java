@@ -110,6 +110,7 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
                 DomainComparison.between(defined, guest));
     }
 
+    /// Saves the state if the guest still runs here. The 0 is there only because a step must have a result.
     private void saveState(String vm) {
         try {
             steps.take(

@@ -68,15 +68,12 @@ public final class SchedulerStatusText {
     }
 
     private static Optional<String> advice(SchedulerStatus status) {
-        if (status.exchange().isPresent())
-            return status.exchange()
-                    .map(it ->
-                            "%s Next: `%s`."
-                                    .formatted(
-                                            it.sentence(),
-                                            it.command(
-                                                    !status.offlineHosts()
-                                                            .contains(it.host().value()))));
+        if (status.exchange().isPresent()) {
+            var unfinished = status.exchange().get();
+            boolean isOnline = !status.offlineHosts().contains(unfinished.host().value());
+            return Optional.of(
+                    "%s Next: `%s`.".formatted(unfinished.sentence(), unfinished.command(isOnline)));
+        }
         boolean isMixed =
                 !status.stockHosts().isEmpty()
                         && status.hosts().stream().anyMatch(HostScheduler::isSystole);

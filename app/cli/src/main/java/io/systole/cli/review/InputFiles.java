@@ -124,7 +124,7 @@ final class InputFiles {
 
     /// Returns the newest CIB that is not a saved input, such as the `cib.xml` of a report, if it is newer than `last`.
     /// Such a CIB shows whether the last plan was carried out. It must come from a running cluster: one with a DC and a
-    /// host online.
+    /// host online. Its time is raised to that of `last` if necessary, to keep the chronological order.
     Optional<SavedInput> after(SavedInput last) {
         return others.stream()
                 .filter(it -> it.version().compareTo(CibVersion.of(last.document())) > 0)
@@ -208,19 +208,17 @@ final class InputFiles {
         Head head = next.getFirst();
         if (head.heldSize() > 0 && !cachedMembers.containsKey(head.name())) cacheBatch(next);
         SearchResult.Text file = cachedMembers.get(head.name());
-        return () ->
-                (file != null
-                                ? document(file)
-                                : unpacked(
-                                                head.name(),
-                                                search -> search.search(Path.of(head.name())))
-                                        .then(this::parsed))
-                        .then(root ->
-                                Read.of(
-                                        new SavedInput(
-                                                head.name(),
-                                                head.at().orElseGet(() -> lastOperation(root)),
-                                                root)));
+        return () -> {
+            Read<Element> read =
+                    file != null
+                            ? document(file)
+                            : unpacked(head.name(), search -> search.search(Path.of(head.name())))
+                                    .then(this::parsed);
+            return read.then(root -> {
+                Instant at = head.at().orElseGet(() -> lastOperation(root));
+                return Read.of(new SavedInput(head.name(), at, root));
+            });
+        };
     }
 
     /// Loads the next batch of archive members into memory, in place of the previous batch.
@@ -236,6 +234,8 @@ final class InputFiles {
             names.add(head.name());
             sources.add(head.source());
         }
+        // Only the saved inputs of other batches are skipped: any other file may be an archive that
+        // contains a wanted one.
         var search =
                 new CibFileSearch(
                         limits,

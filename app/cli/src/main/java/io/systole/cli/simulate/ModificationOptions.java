@@ -32,6 +32,8 @@ final class ModificationOptions {
             options.named("--node-attribute")
                     .texts("NODE:NAME=VALUE", "Set an attribute of the node.");
 
+    /// In the output format of `crm_simulate`, this option is ignored unless another modification is given, too. That
+    /// is what the help means by "with others of these". [SimulateOptions] applies the rule.
     final Values<String> quorum =
             options.named("-q", "--quorum")
                     .texts("VALUE", "Set whether the cluster has quorum (with others of these).");
@@ -75,6 +77,7 @@ final class ModificationOptions {
         nodeUp.given().forEach(node -> all.add(new Modification.NodeUp(node)));
         nodeDown.given().forEach(node -> all.add(new Modification.NodeDown(node)));
         nodeFail.given().forEach(node -> all.add(new Modification.NodeFail(node)));
+        // `--fail` differs from `--node-fail` only in that OptionNameValidator refuses unknown nodes.
         fail.given().forEach(node -> all.add(new Modification.NodeFail(node)));
         ticketGrant
                 .given()
@@ -113,6 +116,7 @@ final class ModificationOptions {
                 text.substring(equals + 1));
     }
 
+    /// Parses the value of `--move`, which acts like a location constraint with the score INFINITY.
     private static Modification preference(String text) {
         int equals = text.indexOf('=');
         if (equals < 1 || equals == text.length() - 1) {

@@ -136,6 +136,7 @@ final class DefinitionEdit {
                 isPersistentChanged
                         ? vm.dump(hosts, Verb.DUMP, definition.name()).orElse(guest)
                         : guest;
+        // An earlier edit counts as pending only once it has been written to the file.
         Predicate<DeviceChange> isNotPendingEdit =
                 change ->
                         vm.notes().pendingEdits().stream()
@@ -210,6 +211,7 @@ final class DefinitionEdit {
                 .forEach(remarks::add);
         // A missing file has no digest. With this placeholder, any file counts as the edited one.
         String digest = before.map(DefinitionCopy::digest).orElse("-".repeat(8));
+        // Edits wait for a restart only if the VM runs, that is, has a host.
         List<PendingEdit> pending =
                 Stream.concat(
                                 vm.notes().pendingEdits().stream(),
@@ -251,8 +253,11 @@ final class DefinitionEdit {
             throw DefinitionLoader.invalid(
                     "The domain must keep its name, '%s'. To rename it: systole remove %s --stop, then systole add --file FILE"
                             .formatted(former.get().name(), vm.id()));
-        // There is no readable former definition, so check the name against the domains on the
-        // hosts.
+        checkNameOnHosts(definition);
+    }
+
+    /// Checks the name against the domains on the hosts, for a VM without a readable former definition.
+    private void checkNameOnHosts(Definition definition) {
         var domains = new DomainInventory(hosts, /* wanted= */ List.of());
         Optional<String> other = domains.owner(definition.name()).filter(it -> !it.equals(vm.id()));
         if (other.isPresent())

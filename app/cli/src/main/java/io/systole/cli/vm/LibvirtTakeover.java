@@ -104,27 +104,13 @@ final class LibvirtTakeover {
         if (unsafe.isEmpty())
             return new Prepared(
                     definition, /* obstacle= */ Optional.empty(), /* changesState= */ false);
-        // The copy is stored under the domain's UUID, and fits only its firmware, so the definition
-        // must name both.
-        Definition identified =
-                DomainEditor.withUuid(
-                        domain.guest()
-                                .map(it -> DomainEditor.withFirmwareOf(definition, it))
-                                .orElse(definition),
-                        domain.guest()
-                                .map(Definition::uuid)
-                                .orElseGet(() -> UUID.randomUUID().toString()));
+        Definition identified = withUuidAndFirmware(domain);
+        boolean hasNvram = unsafe.stream().anyMatch(file -> file.role() == HostUse.Role.NVRAM);
         Optional<StateCopy> copy =
                 directory
                         .or(() -> former.or(definition::stateCopy).map(StateCopy::directory))
                         .or(() -> besideDisk(definition, storage.on(domain.home())))
-                        .map(it ->
-                                new StateCopy(
-                                        it,
-                                        unsafe.stream()
-                                                .anyMatch(
-                                                        file -> file.role() == HostUse.Role.NVRAM),
-                                        identified.uuid()));
+                        .map(it -> new StateCopy(it, hasNvram, identified.uuid()));
         if (copy.isPresent() && former.filter(copy.get()::hasSameFiles).isPresent())
             // Unlike `copy`, a `former` from an earlier release lacks the UUID, which declares that
             // the saved files exist. Only for a running guest is it certain that they do.
@@ -136,7 +122,8 @@ final class LibvirtTakeover {
                         ? DomainEditor.keepingState(definition, former)
                         : DomainEditor.keepingState(identified, copy);
         // The resource agent removes libvirt's own definition before a start. That deletes the TPM
-        // state, unless libvirt's definition marks the TPM as persistent.
+        // state, unless libvirt's definition marks the TPM as persistent, as `kept` does. So a
+        // definition without that mark is replaced even if there is an obstacle.
         if (!definition.isTpmKept() || obstacle.isEmpty())
             redefinitions.add(new Call(Verb.REDEFINE, kept.name(), kept.text()));
         if (obstacle.isEmpty()) planSave(domain, kept, unsafe);
@@ -144,7 +131,16 @@ final class LibvirtTakeover {
         return new Prepared(kept, obstacle, changesState);
     }
 
-    /// Returns the state files that a stop or a start on another host would lose.
+    /// The copy is stored under the domain's UUID, and fits only its firmware, so the definition must name both.
+    private static Definition withUuidAndFirmware(Domain domain) {
+        Definition definition = domain.definition();
+        return DomainEditor.withUuid(
+                domain.guest().map(it -> DomainEditor.withFirmwareOf(definition, it)).orElse(definition),
+                domain.guest().map(Definition::uuid).orElseGet(() -> UUID.randomUUID().toString()));
+    }
+
+    /// Returns the state files that a stop or a start on another host would lose: any TPM state, and UEFI variables on
+    /// local storage.
     private List<HostUse> unsafeFiles(Domain domain) {
         Definition definition = domain.definition();
         if (!definition.guestKind().has(GuestCapability.KEPT_STATE)) return List.of();

@@ -167,6 +167,7 @@ final class TargetHosts {
         return replies;
     }
 
+    /// Looks up one reply in the result of [#read]. A call that was not sent counts as `ABSENT`.
     static Reply reply(Map<NodeName, Map<Call, Reply>> replies, NodeName host, Call call) {
         return replies.getOrDefault(host, Map.of())
                 .getOrDefault(call, new Reply(Outcome.ABSENT, ""));

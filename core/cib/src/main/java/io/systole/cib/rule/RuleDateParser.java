@@ -84,6 +84,7 @@ public final class RuleDateParser {
 
     private static Instant atTime(LocalDate date, MatchResult form) {
         int hour = number(form, "hour");
+        // At most one of the two forms has matched; the other counts as 0.
         int minute = number(form, "minute") + number(form, "cminute");
         int second = number(form, "second") + number(form, "csecond");
         var offset = offset(form.group("zone"));

@@ -37,13 +37,13 @@ final class HistoryValidator {
                                                 IGNORED);
                                     }
                                 }
-                                case "lrm_rsc_op" -> entry(element, problems);
+                                case "lrm_rsc_op" -> checkEntry(element, problems);
                                 default -> {}
                             }
                         }));
     }
 
-    private static void entry(Element element, ProblemCollector problems) {
+    private static void checkEntry(Element element, ProblemCollector problems) {
         String subject = ElementLabel.of(element);
         if (element.id().isEmpty())
             problems.warning(element, subject + ": the id is missing", IGNORED);
@@ -52,8 +52,8 @@ final class HistoryValidator {
             problems.warning(element, subject + ": the operation is missing", IGNORED);
         if (!TASKS.contains(task)) return;
         var entry = new HistoryEntry(element.attributes());
-        number(element, "op-status", problems);
-        number(element, "rc-code", problems);
+        checkNumber(element, "op-status", problems);
+        checkNumber(element, "rc-code", problems);
         if (isNumber(element, "op-status") && !isPossible(entry.status())) {
             problems.warning(
                     element,
@@ -73,7 +73,7 @@ final class HistoryValidator {
         return ExecutionStatus.of(status).filter(it -> it != ExecutionStatus.CANCELLED).isPresent();
     }
 
-    private static void number(Element element, String attribute, ProblemCollector problems) {
+    private static void checkNumber(Element element, String attribute, ProblemCollector problems) {
         if (isNumber(element, attribute)) return;
         String text = element.attribute(attribute, "");
         String what =

@@ -94,7 +94,7 @@ final class ResourceReader {
     }
 
     /// The resource's own blocks follow those of the template, because among blocks with equal scores the later one takes
-    /// precedence.
+    /// precedence. The XML attributes, such as the agent, are all the template's, except for the id.
     private PrimitiveDefinition primitive(Element element, Template template) {
         return new PrimitiveDefinition(
                 template.element.with("id", element.id()).attributes(),
@@ -133,7 +133,8 @@ final class ResourceReader {
     }
 
     /// Returns the resource's own operations, then the template's. An own operation overrides the template's operations with the
-    /// same name and role. A resource whose `operations` element is an `id-ref` inherits none.
+    /// same name and role. A resource with its own `operations` inherits none if that element or the template's is an
+    /// `id-ref`.
     private List<OperationDefinition> mergedOperations(Element element, Template template) {
         var own = element.child("operations");
         if (own.isEmpty()) return template.operations;

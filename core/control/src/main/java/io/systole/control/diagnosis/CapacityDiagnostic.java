@@ -21,7 +21,7 @@ final class CapacityDiagnostic {
         List<PlacedResource> vms = cluster.status().vms();
         // If the scheduler counts memory, the simulated host losses cover this.
         if (MemoryShortage.isPrevented(cluster.snapshot()) || vms.isEmpty()) return;
-        var needs = needs(cluster);
+        var needs = neededAttributes(cluster);
         boolean hasCapacities =
                 hosts.stream().allMatch(it -> capacities(cluster, it).containsAll(needs));
         // A placement strategy is advised only if a simulation shows that it interrupts nothing.
@@ -32,13 +32,14 @@ final class CapacityDiagnostic {
                                 .filter(it -> it.consequences().interruptions().isEmpty())
                         : Optional.empty();
         NextStep next = NextStep.of(fix);
-        String fixAdvice =
-                hasCapacities
-                        ? (fix.isEmpty()
-                                ? " Don't set it yet: the VMs would not fit the configured capacities, now or in a drain."
-                                : "")
-                        : " First give each host its capacity (the utilization %s), then set placement-strategy=balanced."
-                                .formatted(String.join(", ", needs));
+        String fixAdvice = "";
+        if (!hasCapacities)
+            fixAdvice =
+                    " First give each host its capacity (the utilization %s), then set placement-strategy=balanced."
+                            .formatted(String.join(", ", needs));
+        else if (fix.isEmpty())
+            fixAdvice =
+                    " Don't set it yet: the VMs would not fit the configured capacities, now or in a drain.";
         List<MemoryShortage> shortages = MemoryShortage.of(cluster.snapshot(), hosts, vms);
         for (MemoryShortage shortage : shortages)
             found.accept(
@@ -69,8 +70,8 @@ final class CapacityDiagnostic {
     }
 
     /// Returns the names of the resources' utilization attributes. With a placement strategy, a host that lacks such an attribute
-    /// can't run the resources that have it.
-    private static List<String> needs(DiagnosisContext cluster) {
+    /// can't run the resources that have it. If there are none yet, `hv_memory` is assumed, which `VirtualDomain` sets.
+    private static List<String> neededAttributes(DiagnosisContext cluster) {
         var names =
                 CibValues.entries(cluster.document(), "resources")
                         .flatMap(CapacityDiagnostic::utilization)

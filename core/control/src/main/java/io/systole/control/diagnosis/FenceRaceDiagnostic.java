@@ -57,18 +57,7 @@ final class FenceRaceDiagnostic {
                 || !fixedDelay(busy).equals(fixedDelay(other))
                 || hosts.stream().anyMatch(this::hasRandomDelay)
                 || hasPriorityDelay()) return Optional.empty();
-        String device = devices(busy).getFirst();
-        // A delay postpones the fencing of its target, so the host with more resources should have
-        // the longer one: the other host's delay is removed if it has one, or else the busy host
-        // gets one. A device that fences both hosts gets a random delay instead.
-        Function<RemedyFactory, Stream<Remedy>> change =
-                devices(other).contains(device)
-                        ? it ->
-                                it.fenceParameter(
-                                        device, RANDOM, text(delay(busy, BASE).plus(DELAY)))
-                        : delay(other, BASE).isPositive()
-                                ? it -> it.fenceParameter(devices(other).getFirst(), BASE, "0")
-                                : it -> it.fenceParameter(device, BASE, text(DELAY));
+        var change = unequalDelays(busy, other);
         return Optional.of(
                 Finding.danger(
                         "%s may fence each other at once: %s."
@@ -82,6 +71,18 @@ final class FenceRaceDiagnostic {
                                         ? " With a quorum device, which the CIB does not show, none is needed."
                                         : ""),
                         NextStep.checked(() -> advisor.confirm(change))));
+    }
+
+    /// Returns the change that lets one host win. A delay postpones the fencing of its target, so `busy`, the host with
+    /// more resources, should have the longer one.
+    private Function<RemedyFactory, Stream<Remedy>> unequalDelays(NodeName busy, NodeName other) {
+        String device = devices(busy).getFirst();
+        // A device that fences both hosts gets a random delay instead.
+        if (devices(other).contains(device))
+            return it -> it.fenceParameter(device, RANDOM, text(delay(busy, BASE).plus(DELAY)));
+        if (delay(other, BASE).isPositive())
+            return it -> it.fenceParameter(devices(other).getFirst(), BASE, "0");
+        return it -> it.fenceParameter(device, BASE, text(DELAY));
     }
 
     /// Returns the fence devices that can switch the host off.
@@ -109,6 +110,7 @@ final class FenceRaceDiagnostic {
         return delay(host, BASE).plus(delay(host, "delay"));
     }
 
+    /// Returns the sum of a delay parameter over the host's devices.
     private Duration delay(NodeName host, String parameter) {
         return devices(host).stream()
                 .flatMap(it -> FenceDevices.parameter(cluster.document(), it, parameter).stream())
@@ -127,7 +129,8 @@ final class FenceRaceDiagnostic {
                 .orElse(Duration.ZERO);
     }
 
-    /// `priority-fencing-delay` delays only the fencing of the host whose resources have the higher priority.
+    /// Whether `priority-fencing-delay` has an effect. It delays only the fencing of the host whose resources have the
+    /// higher priority, so some resource must have a priority.
     private boolean hasPriorityDelay() {
         Observation state = cluster.observe();
         return state.option("priority-fencing-delay")

@@ -27,17 +27,17 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
         AVOID
     }
 
-    private static final String PIN = RequestedLocation.PREFER;
-    private static final String BAN = RequestedLocation.BAN;
+    private static final String PIN_PREFIX = RequestedLocation.PREFER;
+    private static final String BAN_PREFIX = RequestedLocation.BAN;
 
     /// Returns a clause such as `web is pinned to xen2 until 2026-01-05T09:00:00Z`.
     public String describe(String resource) {
-        String what =
+        String verb =
                 switch (kind) {
                     case PIN -> " is pinned to ";
                     case AVOID -> " avoids ";
                 };
-        return resource + what + host + until.map(end -> " until " + end).orElse("");
+        return resource + verb + host + until.map(end -> " until " + end).orElse("");
     }
 
     /// Returns the CIB with this pin. It replaces the resource's pin with the same id, and any pin that names the same
@@ -62,9 +62,9 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
     private Element constraint(String resource) {
         return switch (kind) {
             case PIN ->
-                    constraint(PIN + resource, resource, "INFINITY", Ids.ofPreference(resource));
+                    constraint(PIN_PREFIX + resource, resource, "INFINITY", Ids.ofPreference(resource));
             case AVOID -> {
-                String id = BAN + resource + "-on-" + host;
+                String id = BAN_PREFIX + resource + "-on-" + host;
                 yield constraint(id, resource, "-INFINITY", Ids.ofBan(id));
             }
         };
@@ -107,7 +107,7 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
     /// Returns the resources that are pinned to the host.
     public static List<String> pinnedTo(Element document, NodeName host, Instant now) {
         return TemporaryRule.constraints(document).stream()
-                .filter(constraint -> constraint.id().startsWith(PIN))
+                .filter(constraint -> constraint.id().startsWith(PIN_PREFIX))
                 .map(constraint -> constraint.attribute("rsc", ""))
                 .filter(resource ->
                         of(document, resource, now).stream()
@@ -131,7 +131,7 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
     public static List<String> expired(Element document, Instant now) {
         return TemporaryRule.constraints(document).stream()
                 .filter(constraint ->
-                        constraint.id().startsWith(PIN) || constraint.id().startsWith(BAN))
+                        constraint.id().startsWith(PIN_PREFIX) || constraint.id().startsWith(BAN_PREFIX))
                 .filter(constraint ->
                         LocationRule.end(constraint).filter(end -> !now.isBefore(end)).isPresent())
                 .map(Element::id)
@@ -140,8 +140,8 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
 
     /// Parses a constraint as a pin of the resource. A [TemporaryRule] has the same id as a pin, but is not one.
     static Optional<PlacementPin> read(Element constraint, String resource) {
-        boolean isPin = constraint.id().equals(PIN + resource);
-        boolean isBan = constraint.id().startsWith(BAN + resource + "-on-");
+        boolean isPin = constraint.id().equals(PIN_PREFIX + resource);
+        boolean isBan = constraint.id().startsWith(BAN_PREFIX + resource + "-on-");
         boolean isPinOrBan =
                 (isPin || isBan)
                         && constraint.attribute("rsc", "").equals(resource)

@@ -51,6 +51,7 @@ public record HostEvent(
         var all = new ArrayList<>(events);
         for (PastFencing fencing : fencings) {
             if (fencing.action() == FenceAction.ON) continue;
+            // A successful fencing that no host has carried out is an operator's confirmation.
             Kind kind =
                     !fencing.worked()
                             ? Kind.FENCING_FAILED

@@ -51,16 +51,16 @@ final class BlockedWork {
 
     /// Returns the recoveries that could begin now, but have not, while nothing but migrations is running. If this state lasts,
     /// the transition with these recoveries has been aborted. A recovery that is planned to follow a migration does not count,
-    /// unless a fencing has come in between.
+    /// unless a fencing was due when the migration began.
     List<UrgentWork> stalled() {
         if (due.isEmpty()
                 || !due.stream().allMatch(it -> it.work() instanceof UrgentWork.Recovery)
                 || isNonMigrationPending()) return List.of();
-        boolean wasFencing =
+        boolean wasFencingDue =
                 before.schedule().urgentWork().stream()
                         .anyMatch(it -> it.work() instanceof UrgentWork.Fencing);
         return due.stream()
-                .filter(it -> wasFencing || !it.followsMigration())
+                .filter(it -> wasFencingDue || !it.followsMigration())
                 .map(Schedule.DueWork::work)
                 .toList();
     }
@@ -75,8 +75,8 @@ final class BlockedWork {
         };
     }
 
-    /// Returns whether a start is due only because of an operator. The resource has just been added or enabled, or it only seems
-    /// to be down after a clean-up.
+    /// Returns whether a start is due only because of an operator. Before the migration the resource did not exist (so that
+    /// nothing matches), was disabled, or ran on an online host whose history a clean-up has erased since.
     private boolean isCausedByOperator(String resource) {
         var histories = OperationHistories.of(now.document());
         return before.observe().primitives().stream()

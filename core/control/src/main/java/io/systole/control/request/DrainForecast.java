@@ -24,17 +24,17 @@ public final class DrainForecast {
     /// Returns why hosts can't be emptied, if that is certain. It is not certain for a host that waits for the retry or the
     /// end of a migration.
     public static Optional<String> obstacles(ChangePlan plan, List<NodeName> hosts) {
-        Snapshot cluster = plan.after();
+        Snapshot after = plan.after();
         // Simulate all transitions only if something may stay on its host.
         boolean mayStay =
                 !plan.impact().stays().isEmpty()
                         || !plan.blockingDoubts().isEmpty()
-                        || cluster.observe().primitives().stream().anyMatch(it -> !it.managed());
+                        || after.observe().primitives().stream().anyMatch(it -> !it.managed());
         if (!mayStay) return Optional.empty();
-        var atRest = ClusterView.atRest(cluster.atRest());
+        var finalView = ClusterView.atRest(after.atRest());
         var obstacles = new ArrayList<String>();
         for (NodeName host : hosts)
-            if (atRest.host(host) instanceof HostState.Blocked blocked
+            if (finalView.host(host) instanceof HostState.Blocked blocked
                     && !blocked.awaitsRetry()
                     && !blocked.awaitsMigration())
                 obstacles.add(HostStateText.blocked(host, blocked));
@@ -44,7 +44,7 @@ public final class DrainForecast {
     /// Returns a note for each host that can't be shut down when it is empty.
     public static List<String> quorum(ChangePlan plan, List<NodeName> hosts) {
         var notes = new ArrayList<String>();
-        // This kind of view saves a run of the scheduler.
+        // The safety of a shutdown needs no plan, so `unsettled` saves a run of the scheduler.
         var view = ClusterView.unsettled(plan.after());
         for (NodeName host : hosts) {
             ShutdownSafety shutdown = view.shutdown(host);
@@ -80,6 +80,7 @@ public final class DrainForecast {
                                             defects.getFirst().advice()));
                     continue;
                 }
+                // The move back is requested, but is not part of the first transition.
                 if (MigrationRule.isUnderWay(plan.changed(), resource)) {
                     notes.add(
                             "%s comes back live if %s can take it once its clones have started."
@@ -116,18 +117,13 @@ public final class DrainForecast {
                 case HostState.Empty(), HostState.Off() ->
                         ready.add(ShutdownText.ofEmpty(host, view.shutdown(host)));
                 case HostState.Draining _ -> isUnderWay = true;
+                // Waiting for a VM in doubt helps only if its migration may still be running.
                 case HostState.Blocked it when it.isInDoubt() ->
                         (it.awaitsMigration() ? waiting : blocked)
                                 .add(HostStateText.blocked(host, it));
                 case HostState.Blocked it ->
                         (it.isWorthWaitingFor() ? waiting : blocked)
-                                .add(
-                                        HostStateText.blocked(host, it)
-                                                + (it.nextTry().isPresent()
-                                                                && !it.awaitsRetry()
-                                                                && !it.awaitsJob()
-                                                        ? " The scheduler will check again."
-                                                        : ""));
+                                .add(HostStateText.blocked(host, it) + recheckNote(it));
                 case HostState.Lost() -> blocked.add(HostStateText.why(view, host));
                 case HostState.ShuttingDown _ -> isUnderWay = true;
                 case HostState.Active(), HostState.Refilling _ ->
@@ -142,5 +138,12 @@ public final class DrainForecast {
         return hosts.stream().allMatch(host -> view.shutdown(host).isHarmless())
                 ? new Progress.Done(String.join("\n", ready))
                 : new Progress.MustStayOn(String.join("\n", ready));
+    }
+
+    /// Announces the scheduler's next attempt, unless the host waits for the retry of a migration or for a disk job.
+    private static String recheckNote(HostState.Blocked host) {
+        return host.nextTry().isPresent() && !host.awaitsRetry() && !host.awaitsJob()
+                ? " The scheduler will check again."
+                : "";
     }
 }

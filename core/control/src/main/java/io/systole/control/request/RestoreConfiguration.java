@@ -53,18 +53,20 @@ public record RestoreConfiguration(String number, Element earlier, Element seen)
             notes.add(
                     "Warning: this also restores the access rights (ACLs) of %s. A right that was taken away since comes back."
                             .formatted(number));
-        var secrets = Secrets.of(now, earlier);
-        var former = ConfiguredValues.of(plan.changed());
-        // Warn if the rollback changes a secret value, which is one that masking would alter.
-        if (ConfiguredValues.of(now).entrySet().stream()
-                .anyMatch(it ->
-                        !it.getValue().equals(former.getOrDefault(it.getKey(), it.getValue()))
-                                && !it.getValue()
-                                        .equals(secrets.masked(it.getKey().name(), it.getValue()))))
+        if (changesSecret(now, plan.changed()))
             notes.add(
                     "Warning: this also restores the passwords of %s, which may no longer be valid."
                             .formatted(number));
         return notes;
+    }
+
+    /// Whether the rollback gives another value to a present secret. A value is secret if masking would alter it.
+    private boolean changesSecret(Element now, Element restored) {
+        var secrets = Secrets.of(now, earlier);
+        var former = ConfiguredValues.of(restored);
+        return ConfiguredValues.of(now).entrySet().stream()
+                .filter(it -> !it.getValue().equals(former.getOrDefault(it.getKey(), it.getValue())))
+                .anyMatch(it -> !it.getValue().equals(secrets.masked(it.getKey().name(), it.getValue())));
     }
 
     private static List<String> accessRights(Element document) {

@@ -23,13 +23,14 @@ import java.util.stream.Collectors;
 ///
 /// @param isAlone `--stay`: the resources that the drain has moved away don't come back
 public record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Request {
+    /// Only ends the drains. Unlike [#in(Snapshot)], it does not check which resources can return without an interruption.
     @Override
     public Element in(Element document, Instant now) {
-        return ended(new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
+        return withDrainsEnded(new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
     }
 
     /// Returns the CIB with the drains ended. For the current host of a maintenance run, this also ends the host's turn.
-    private Element ended(Snapshot cluster) {
+    private Element withDrainsEnded(Snapshot cluster) {
         Element changed = cluster.document();
         for (NodeName host : hosts) {
             if (!Drain.isOn(changed, host)) continue;
@@ -69,7 +70,7 @@ public record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Req
     /// Ends the drains, and moves back only the resources that can return without an interruption.
     @Override
     public Element in(Snapshot cluster) {
-        return LiveReturn.only(cluster, ended(cluster));
+        return LiveReturn.only(cluster, withDrainsEnded(cluster));
     }
 
     @Override
@@ -99,6 +100,7 @@ public record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Req
     @Override
     public Progress progress(ClusterView view) {
         if (ready(view) instanceof Progress.UnderWay waiting) return waiting;
+        // A VM that should return, but is in doubt, blocks the request until an operator acts.
         for (NodeName host : hosts)
             if (view.isSettled() && view.host(host) instanceof HostState.Refilling(var missing))
                 for (String resource : missing)

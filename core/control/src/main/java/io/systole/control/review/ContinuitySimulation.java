@@ -40,9 +40,10 @@ final class ContinuitySimulation {
         Result result =
                 results.computeIfAbsent(
                         origin.trigger() == InterruptionTrigger.DEFINITION_CHANGED,
-                        keeps -> simulate(keeps ? keepingOnChange() : input.cib()));
+                        assumesKeep -> simulate(assumesKeep ? keepingOnChange() : input.cib()));
         if (result.interrupted().contains(resource)) return ContinuityOutcome.SAME;
-        // If the origin is interrupted in the simulation, too, the result rests on no assumption.
+        // The origin is the resource at which the interruption began. The assumption is only needed
+        // to spare the origin, so it is dropped if the simulation interrupts the origin anyway.
         var assumption =
                 assumption(origin.trigger())
                         .filter(_ -> !result.interrupted().contains(origin.resource()));
@@ -53,7 +54,7 @@ final class ContinuitySimulation {
         return new ContinuityOutcome(isHeld ? Verdict.HELD : Verdict.GOES_ON, assumption);
     }
 
-    /// Returns what the simulation takes for granted about the *origin*: the resource at which the interruption began.
+    /// Returns what the simulation takes for granted about the origin, such as that it has outlived its migration.
     private static Optional<Assumption> assumption(InterruptionTrigger trigger) {
         return switch (trigger) {
             case MIGRATION_FAILED, MIGRATION_CUT_SHORT ->

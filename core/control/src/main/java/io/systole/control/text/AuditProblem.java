@@ -23,10 +23,10 @@ public record AuditProblem(List<AuditFinding> findings) {
         var groups = new LinkedHashMap<Object, List<AuditFinding>>();
         for (AuditFinding it : findings) {
             Optional<Fix> fix = it.remedy().map(AuditFinding.Tried::fix);
+            // Findings are grouped by their fix or, without one, by their resources and their root:
+            // the resource from which the interruptions spread.
             Object cause = fix.<Object>map(Fix::action).orElse(List.of(it.root(), it.resources()));
-            // Findings with the same fix are grouped. But a switch to continuity fixes many
-            // unrelated causes, so those findings are also split by their root: the resource
-            // from which the interruptions spread.
+            // A switch to continuity fixes many unrelated causes, so its group is split by root.
             boolean isSplitByRoot =
                     fix.filter(known ->
                                     known.remedies().getFirst().change()
@@ -42,7 +42,7 @@ public record AuditProblem(List<AuditFinding> findings) {
 
     /// Returns a sentence such as `If xen1 is drained or fails, web restarts.`
     public String what() {
-        var events = new LinkedHashMap<String, List<String>>();
+        var verbsByHosts = new LinkedHashMap<String, List<String>>();
         for (HostScenario event : HostScenario.values()) {
             var hosts =
                     findings.stream()
@@ -51,10 +51,10 @@ public record AuditProblem(List<AuditFinding> findings) {
                             .distinct()
                             .toList();
             if (!hosts.isEmpty())
-                events.computeIfAbsent(NameList.or(hosts), _ -> new ArrayList<>()).add(verb(event));
+                verbsByHosts.computeIfAbsent(NameList.or(hosts), _ -> new ArrayList<>()).add(verb(event));
         }
         String condition =
-                events.entrySet().stream()
+                verbsByHosts.entrySet().stream()
                         .map(it -> it.getKey() + " " + NameList.or(it.getValue()))
                         .collect(joining(", or ", "If ", ", "));
         var names =
@@ -82,7 +82,7 @@ public record AuditProblem(List<AuditFinding> findings) {
             case STAY ->
                     "%s can NOT be emptied: %s %s there."
                             .formatted(
-                                    String.join(", ", events.keySet()),
+                                    String.join(", ", verbsByHosts.keySet()),
                                     subject,
                                     isOne ? "stays" : "stay");
         };

@@ -124,7 +124,7 @@ public final class FenceDevices {
                 .or(() -> CibValues.option(document, oldName));
     }
 
-    /// Returns the name of the cluster option by which fencing has been switched off.
+    /// Returns the name under which this CIB sets the option that enables fencing: the new name or the old one.
     public static String enablingOption(Element document) {
         String name = nameInUse(document, "fencing-enabled");
         return CibValues.option(document, name).isPresent() ? name : "stonith-enabled";

@@ -56,17 +56,17 @@ public record OperatorReasonText(Element document, List<PastFencing> fencings) {
 
     /// Returns the causes as sentences, without mere notes and without causes that only make the resource wait.
     public List<String> mainCauses(Why why) {
-        return sentences(
-                why.causes().stream()
-                        .filter(it ->
-                                !(it.reason() instanceof Reason.Note
-                                        || (it.reason() instanceof Reason.Unhealthy
-                                                && why.outcome().healthy())
-                                        || it.reason() instanceof Reason.FewFailures
-                                        || it.reason() instanceof Reason.WaitsForOperation
-                                        || it.reason() instanceof Reason.WaitsForService
-                                        || it.reason() instanceof Reason.WaitsForFencing))
-                        .toList());
+        return sentences(why.causes().stream().filter(it -> !isMinor(it.reason(), why)).toList());
+    }
+
+    /// A failed service check (`Unhealthy`) is a mere note if the resource runs after the plan, with nothing to recover.
+    private static boolean isMinor(Reason reason, Why why) {
+        return reason instanceof Reason.Note
+                || (reason instanceof Reason.Unhealthy && why.outcome().healthy())
+                || reason instanceof Reason.FewFailures
+                || reason instanceof Reason.WaitsForOperation
+                || reason instanceof Reason.WaitsForService
+                || reason instanceof Reason.WaitsForFencing;
     }
 
     private String sentence(Reason reason) {

@@ -50,7 +50,7 @@ public final class DependentPreferences {
                 .add(colocation.dependent(), colocation, scores, /* factor= */ 1, ifNoNodeLeft);
     }
 
-    /// Returns the target's scores plus the preferences of the colocation's primary.
+    /// Returns the target's scores plus the preferences of the colocation's primary, and of that primary's dependents.
     public NodeScores addPrimary(Colocation colocation, Resource target, NodeScores scores) {
         return walk(target, Direction.TO_DEPENDENTS, Negative.KEEP)
                 .add(colocation.primary(), colocation, scores, /* factor= */ 1, IfNoNodeLeft.KEEP);

@@ -96,23 +96,23 @@ public final class PreferencePropagation {
             float factor,
             IfNoNodeLeft ifNoNodeLeft) {
         // Pacemaker calculates in single precision, so a double could round to other scores.
-        float weaker = factor * colocation.score().points() / INFINITY;
+        float weight = factor * colocation.score().points() / INFINITY;
         List<Resource> visited = withFirstMembers(source);
         if (visited.isEmpty()) return scores;
         for (Resource resource : visited) if (path.get(resource.index())) return scores;
-        // With a factor of 0 the rest of this path has no weight.
-        if (weaker == 0 && negative == Negative.KEEP) return scores;
+        // With a weight of 0 the rest of this path adds nothing.
+        if (weight == 0 && negative == Negative.KEEP) return scores;
         // The number of paths can be exponential, so the steps are limited.
         if (!context.budget().takeStep()) return scores;
 
         NodeScores sum = scores.copy();
-        BitSet banned = addOwn(visited.getLast(), colocation, sum, weaker);
+        BitSet banned = addOwn(visited.getLast(), colocation, sum, weight);
         boolean hasNodeLeft = context.placements().hasOpenNode(sum);
         if (!hasNodeLeft && ifNoNodeLeft == IfNoNodeLeft.ROLL_BACK) return scores;
         keptPossible.or(banned);
         if (hasNodeLeft) {
             for (Resource resource : visited) path.set(resource.index());
-            sum = addFrom(visited.getLast(), sum, weaker);
+            sum = addFrom(visited.getLast(), sum, weight);
             for (Resource resource : visited) path.clear(resource.index());
         }
         keepPossible(sum);
@@ -157,8 +157,8 @@ public final class PreferencePropagation {
         return direction == Direction.TO_DEPENDENTS ? colocation.dependent() : colocation.primary();
     }
 
-    /// Returns the resource and, for a group, also the first member, which represents the group. Empty for a group without
-    /// members.
+    /// Returns the resource, followed for a group by its first member. The last element supplies the preferences, because
+    /// the first member represents its group. Empty for a group without members.
     private static List<Resource> withFirstMembers(Resource resource) {
         if (!(resource instanceof Group)) return List.of(resource);
         var found = new ArrayList<Resource>();

@@ -52,32 +52,34 @@ record ArrivalOrders(
             case OTHER_NODES -> awaitLeavingInstances(supplier, user);
             // Too few instances stay up, so the dependant waits for the whole supplier.
             case ALL -> orders.add(supplier, dependant, flags);
-            case SAME_NODE -> {
-                Node to = assignment.node(user).orElseThrow();
-                for (Primitive server :
-                        serving.afterTransition(supplier.resource(), supplier.task(), to)) {
-                    boolean dispensable = isDispensable(supplier, server, user, to);
-                    orders.add(
-                            new Event(server, supplier.task()),
-                            dependant,
-                            dispensable ? OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS) : flags);
-                    // The dependant may keep running without its dependency, but may not start
-                    // without it. With ONE_WAY its start can't run unless the instance's can.
-                    if (dispensable
-                            && flags.has(OrderFlag.GATE)
-                            && !(supplier.resource() instanceof Clone)
-                            && !migrates(user, to))
-                        orders.add(
-                                new Event(server, supplier.task()), dependant, OrderFlag.ONE_WAY);
-                    // If the instance migrates to the target, too, it must have arrived before the
-                    // dependant's migration begins.
-                    if (arrivesFromElsewhere(supplier, server, user))
-                        orders.add(
-                                new Event(server, Task.MIGRATE_FROM),
-                                new Event(user, Task.MIGRATE_TO),
-                                OrderFlag.PLAIN);
-                }
-            }
+            case SAME_NODE -> awaitInstancesOnTarget(supplier, dependant, user, flags);
+        }
+    }
+
+    private void awaitInstancesOnTarget(
+            Event supplier, Event dependant, Primitive user, OrderFlags flags) {
+        Node to = assignment.node(user).orElseThrow();
+        for (Primitive server : serving.afterTransition(supplier.resource(), supplier.task(), to)) {
+            var comesUp = new Event(server, supplier.task());
+            boolean dispensable = isDispensable(supplier, server, user, to);
+            orders.add(
+                    comesUp,
+                    dependant,
+                    dispensable ? OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS) : flags);
+            // A dependant that does not migrate may keep running without a mandatory dependency that
+            // is no clone, but may not start without it. With ONE_WAY its start can't run unless the
+            // server's can.
+            if (dispensable
+                    && flags.has(OrderFlag.GATE)
+                    && !(supplier.resource() instanceof Clone)
+                    && !migrates(user, to)) orders.add(comesUp, dependant, OrderFlag.ONE_WAY);
+            // If the instance migrates to the target, too, it must have arrived before the
+            // dependant's migration begins.
+            if (arrivesFromElsewhere(supplier, server, user))
+                orders.add(
+                        new Event(server, Task.MIGRATE_FROM),
+                        new Event(user, Task.MIGRATE_TO),
+                        OrderFlag.PLAIN);
         }
     }
 

@@ -94,6 +94,7 @@ final class MinimumOrders {
                     ordering,
                     ordering.firsts().stream().map(this::unplacedMemberOrSelf).toList(),
                     behindGate);
+        // The dependants wait until each `first` is complete, not only until it has begun.
         for (Event dependant : behindGate)
             for (Event first : ordering.firsts()) orders.awaitEnd(first, dependant);
         for (Event dependant : kept)

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 ///
 /// An [Event] is one side of an ordering: a resource with a task, such as the start of the bundle.
 record UsedReplicas(Situation situation, Assignment assignment) {
-    /// Returns the operations of the replica that the dependant relies on. That replica must keep running on the dependant's
-    /// future node. Returns none if there is no such replica; the dependant then depends on the whole bundle.
+    /// Returns the events of the replica that the dependant relies on. That replica must stay up, and be on the dependant's
+    /// future node if its present node has one. Returns none otherwise; the dependant then depends on the whole bundle.
     List<Event> reliedOn(Event bundle, Event dependant) {
         if (!(bundle.resource() instanceof Bundle supplier)) return List.of();
         if (!(dependant.resource() instanceof Primitive user) || !keepsRunning(user))
@@ -34,14 +34,14 @@ record UsedReplicas(Situation situation, Assignment assignment) {
         boolean hasLocalReplica = supplier.replicas().stream().anyMatch(it -> isOn(it, home));
         return supplier.replicas().stream()
                 .filter(it -> !hasLocalReplica || isOn(it, target))
-                .filter(it -> lasts(it, bundle.task()))
+                .filter(it -> staysUp(it, bundle.task()))
                 .findFirst()
-                .map(it -> operations(it, bundle.task()))
+                .map(it -> eventsOf(it, bundle.task()))
                 .orElse(List.of());
     }
 
     /// Translates a task of the whole bundle into the events of one replica's parts.
-    private static List<Event> operations(Bundle.Replica replica, TaskName task) {
+    private static List<Event> eventsOf(Bundle.Replica replica, TaskName task) {
         boolean comesUp = task.equals(Task.START) || task.equals(Task.PROMOTE);
         var operations = new ArrayList<Event>();
         for (Primitive part : parts(replica))
@@ -80,7 +80,7 @@ record UsedReplicas(Situation situation, Assignment assignment) {
     }
 
     /// Whether all parts of the replica stay up on their node, and its instance stays promoted if the task requires that.
-    private boolean lasts(Bundle.Replica replica, TaskName task) {
+    private boolean staysUp(Bundle.Replica replica, TaskName task) {
         return parts(replica).stream().allMatch(this::stays)
                 && (!needsPromotion(task)
                         || replica.instance().filter(this::staysPromoted).isPresent());

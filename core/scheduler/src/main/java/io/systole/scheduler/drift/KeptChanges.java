@@ -82,6 +82,13 @@ public final class KeptChanges {
             found.addAll(endOfConfirmation(resource, history));
             return found;
         }
+        return afterUnconfirmedChange(resource, node, answer, attempt);
+    }
+
+    /// Returns the next step after a change monitor that has not found the resource so far. A pending attempt is requested
+    /// under the same number, and one that has timed out is followed by the next.
+    private List<Difference> afterUnconfirmedChange(
+            Primitive resource, Node node, HistoryEntry answer, int attempt) {
         if (answer.isPending()) return List.of(monitorOrReplace(resource, node, attempt));
         if (answer.status() == ExecutionStatus.TIMED_OUT.code())
             return List.of(monitorOrReplace(resource, node, attempt + 1));

@@ -161,9 +161,28 @@ public final class Explanation {
         var search = new CauseSearch(decided());
         var causes = new ArrayList<>(search.of(primitive));
         causes.addAll(search.delays(primitive));
-        // Under `on-change=keep` a monitor looks for the resource with its changed parameters. If
-        // the monitor has not found it, that is the first thing to say, unless the monitor is due
-        // again.
+        addChangedParameters(primitive, causes);
+        causes.addAll(new ApparentObstacles(decided()).of(primitive));
+        for (UnconfirmedFailure failure : situation.unconfirmedFailures())
+            if (failure.resource() == primitive
+                    && UnconfirmedFailureState.of(failure)
+                            instanceof UnconfirmedFailureState.Open open)
+                causes.addFirst(
+                        new Reason.AskedAgain(open.resource(), open.node(), open.words()).asLeaf());
+        addFailedCheck(primitive, causes);
+        // The operator's `--reason` is added, unless a cause already names a request.
+        if (Cause.reasons(causes).stream().noneMatch(Reason.Requested.class::isInstance))
+            primitive
+                    .meta(LocationOrigins.NOTE)
+                    .map(ForeignText::plain)
+                    .ifPresent(note ->
+                            causes.add(new Reason.Note(primitive.plainName(), note).asLeaf()));
+        return new Why(decided().outcome(primitive), causes);
+    }
+
+    /// Under `on-change=keep` a monitor looks for the resource with its changed parameters. If the monitor has not found
+    /// it, that is the first thing to say, unless the monitor is due again.
+    private void addChangedParameters(Primitive primitive, List<Cause> causes) {
         var inconclusive =
                 situation
                         .of(primitive)
@@ -182,32 +201,20 @@ public final class Explanation {
         else if (drift.isReplaced(primitive)) causes.add(new Reason.ChangeNotKept(name).asLeaf());
         else if (drift.needsChangeMonitor(primitive) && !decided().outcome(primitive).disturbed())
             causes.add(new Reason.ChangeKept(name, /* confirmed= */ false).asLeaf());
-        causes.addAll(new ApparentObstacles(decided()).of(primitive));
-        for (UnconfirmedFailure failure : situation.unconfirmedFailures())
-            if (failure.resource() == primitive
-                    && UnconfirmedFailureState.of(failure)
-                            instanceof UnconfirmedFailureState.Open open)
-                causes.addFirst(
-                        new Reason.AskedAgain(open.resource(), open.node(), open.words()).asLeaf());
-        // A failed service check comes first, unless the plan changes a resource that has not
-        // failed: then the cause of that change matters more.
+    }
+
+    /// A failed service check comes first, unless the plan changes a resource that has not failed: then the cause of that
+    /// change matters more.
+    private void addFailedCheck(Primitive primitive, List<Cause> causes) {
         var activity = situation.of(primitive);
         activity.health()
                 .failure()
                 .filter(_ -> activity.isActive())
-                .map(it -> new Reason.Unhealthy(name, it.host(), it.because()).asLeaf())
+                .map(it -> new Reason.Unhealthy(primitive.plainName(), it.host(), it.because()).asLeaf())
                 .ifPresent(
                         decided().outcome(primitive).change().isEmpty() || activity.failed()
                                 ? causes::addFirst
                                 : causes::add);
-        // The operator's `--reason` is added, unless a cause already names a request.
-        if (Cause.reasons(causes).stream().noneMatch(Reason.Requested.class::isInstance))
-            primitive
-                    .meta(LocationOrigins.NOTE)
-                    .map(ForeignText::plain)
-                    .ifPresent(note ->
-                            causes.add(new Reason.Note(primitive.plainName(), note).asLeaf()));
-        return new Why(decided().outcome(primitive), causes);
     }
 
     /// Returns all primitives, except those that are neither configured nor active.
@@ -288,8 +295,8 @@ public final class Explanation {
                 this::holdText);
     }
 
-    /// Describes a hold. A hold that itself prevents an interruption is described by the causes of that interruption. Any other
-    /// hold, such as one that follows from another, is described by its own reason.
+    /// Describes a hold. A hold that itself prevents an interruption (`Spares`) is described by the causes of that
+    /// interruption. Any other hold, such as one that follows from another, is described by its own reason.
     private String holdText(Hold hold) {
         var causes = new CauseSearch(decided()).kept(hold.resource()).getFirst().because();
         return hold.reason() instanceof HoldReason.Spares && !causes.isEmpty()

@@ -54,22 +54,8 @@ final class OwnCauses {
         String name = primitive.plainName();
         var activity = situation.of(primitive);
         // If the resource's location is in doubt, that is its only cause.
-        String detail =
-                UncertainVmFinder.of(situation, primitive)
-                        .map(it -> it.fact() + ". " + it.advice())
-                        .orElse("");
-        if (activity.migration() instanceof MigrationState.Unseen unseen)
-            return List.of(
-                    new Reason.UnseenOnTarget(name, unseen.target().name(), detail)
-                            .causedBy(failures(primitive, unseen.target())));
-        if (activity.migration() instanceof MigrationState.Stray it)
-            return List.of(
-                    new Reason.Stray(name, DecidedPlan.names(it.reporters()), detail).asLeaf());
-        if (activity.migration() instanceof MigrationState.StillCopying it)
-            return List.of(
-                    new Reason.StillCopying(name, it.source().name(), it.target().name(), detail)
-                            .asLeaf());
-        if (activity.isLocationUncertain()) return List.of(new Reason.InDoubt(name).asLeaf());
+        Optional<Cause> doubt = uncertainLocation(primitive);
+        if (doubt.isPresent()) return List.of(doubt.get());
         var found = new ArrayList<Cause>();
         for (Node node : activity.active())
             if (situation.of(node).maintenance() && !situation.of(node).online())
@@ -92,23 +78,34 @@ final class OwnCauses {
         return found;
     }
 
+    private Optional<Cause> uncertainLocation(Primitive primitive) {
+        String name = primitive.plainName();
+        var activity = situation.of(primitive);
+        String detail =
+                UncertainVmFinder.of(situation, primitive)
+                        .map(it -> it.fact() + ". " + it.advice())
+                        .orElse("");
+        if (activity.migration() instanceof MigrationState.Unseen unseen)
+            return Optional.of(
+                    new Reason.UnseenOnTarget(name, unseen.target().name(), detail)
+                            .causedBy(failures(primitive, unseen.target())));
+        if (activity.migration() instanceof MigrationState.Stray it)
+            return Optional.of(
+                    new Reason.Stray(name, DecidedPlan.names(it.reporters()), detail).asLeaf());
+        if (activity.migration() instanceof MigrationState.StillCopying it)
+            return Optional.of(
+                    new Reason.StillCopying(name, it.source().name(), it.target().name(), detail)
+                            .asLeaf());
+        if (activity.isLocationUncertain()) return Optional.of(new Reason.InDoubt(name).asLeaf());
+        return Optional.empty();
+    }
+
     /// Warns that the resource may still run on a lost node, because its last operation there succeeded and was no stop.
     /// Without fencing, the plan assumes that it has stopped.
     List<Cause> unfenced(Primitive primitive) {
         if (inventory.options().fencingEnabled() || !primitive.isUnique()) return List.of();
         return inventory.nodes().stream()
-                .filter(node ->
-                        lostState(situation, node)
-                                .flatMap(it -> it.resource(primitive.id()))
-                                .flatMap(it ->
-                                        it.entries().stream()
-                                                .max(
-                                                        Comparator.comparingLong(
-                                                                HistoryEntry::callId)))
-                                .filter(it ->
-                                        it.exitCode() == ExitCode.OK
-                                                && !it.task().equals(Task.STOP))
-                                .isPresent())
+                .filter(node -> wasRunningWhenLost(primitive, node))
                 .map(node ->
                         new Reason.MayStillRun(
                                         primitive.plainName(),
@@ -116,6 +113,14 @@ final class OwnCauses {
                                         /* maintenance= */ false)
                                 .asLeaf())
                 .toList();
+    }
+
+    private boolean wasRunningWhenLost(Primitive primitive, Node node) {
+        return lostState(situation, node)
+                .flatMap(it -> it.resource(primitive.id()))
+                .flatMap(it -> it.entries().stream().max(Comparator.comparingLong(HistoryEntry::callId)))
+                .filter(last -> last.exitCode() == ExitCode.OK && !last.task().equals(Task.STOP))
+                .isPresent();
     }
 
     /// Returns the node's status entry if it has left the cluster unexpectedly, and has not been fenced since.
@@ -161,7 +166,7 @@ final class OwnCauses {
         if (options.maintenanceMode()) why.add(option("maintenance-mode", "true"));
         for (Node node : situation.of(primitive).active())
             if (situation.of(node).maintenance())
-                why.add(unfit(node, Reason.NodeState.MAINTENANCE, List.of()));
+                why.add(unfitCause(node, Reason.NodeState.MAINTENANCE, List.of()));
         // The nearest of the resource and its parents that is configured as unmanaged.
         Resource owner =
                 primitive.lineage().stream()
@@ -169,14 +174,14 @@ final class OwnCauses {
                         .findFirst()
                         .orElse(primitive);
         boolean maintenance = !why.isEmpty() || owner.metaIsTrue("maintenance");
-        String name = owner.metaIsTrue("maintenance") ? "maintenance" : "is-managed";
+        String attribute = owner.metaIsTrue("maintenance") ? "maintenance" : "is-managed";
         if (owner.metaIsTrue("maintenance") || !owner.metaIsTrue("is-managed"))
-            why.addAll(setting(owner, name));
-        String value = primitive.meta(name).orElse("");
+            why.addAll(setting(owner, attribute));
+        String value = primitive.meta(attribute).orElse("");
         // The member has a setting of its own, which its unmanaged parent overrides.
         // Reason.Leftover is such a forgotten setting, not the leftover of a migration.
         if (owner != primitive && !value.isEmpty())
-            why.add(new Reason.Leftover(primitive.baseId(), name, value, owner.baseId()).asLeaf());
+            why.add(new Reason.Leftover(primitive.baseId(), attribute, value, owner.baseId()).asLeaf());
         if (primitive.isRemoved() && !options.stopRemoved())
             why.add(option("stop-orphan-resources", "false"));
         var found = new ArrayList<Cause>();
@@ -389,7 +394,7 @@ final class OwnCauses {
             why.addAll(failures(failed -> failed.node() == node));
         if (condition.unclean() && !situation.canFence(node)) why.addAll(quorum());
         condition.fencing().ifPresent(demand -> why.addAll(fencingCauses(demand.reason(), node)));
-        return List.of(unfit(node, state(condition), why));
+        return List.of(unfitCause(node, state(condition), why));
     }
 
     private List<Cause> fencingCauses(FencingReason reason, Node node) {
@@ -402,7 +407,7 @@ final class OwnCauses {
         };
     }
 
-    private Cause unfit(Node node, Reason.NodeState state, List<Cause> why) {
+    private Cause unfitCause(Node node, Reason.NodeState state, List<Cause> why) {
         var condition = assignment.of(node);
         var detail =
                 condition

@@ -78,7 +78,8 @@ public final class FencingPlanner {
                     && condition.shuttingDown()
                     && !assignment.holds().hasHoldOn(node)
                     && !hasVmWithoutStop(node)) {
-                // The conditions above delay the shutdown while a resource is held on the node.
+                // The shutdown is left for a later plan while a resource is held on the node, or a VM
+                // there has no stop to wait for.
                 Action shutdown = shutDown(node);
                 if (isDc) dcDown = Optional.of(shutdown);
                 else shutdowns.add(shutdown);
@@ -125,7 +126,7 @@ public final class FencingPlanner {
         return fence;
     }
 
-    /// Live migrations away from the node finish before it is fenced.
+    /// Orders the fencing after the last step (`migrate_from`) of each live migration away from the node.
     private void awaitEvacuation(Node node, Action fence) {
         for (Action action : List.copyOf(draft.actions())) {
             if (action.primitive().isEmpty()) continue;
@@ -157,6 +158,7 @@ public final class FencingPlanner {
             // The node counts as fenced only if the stop can run, and whenever the stop happens.
             draft.order(side(first), side(reset), OrderFlag.GATE, OrderFlag.PULLS_THEN);
         }
+        // Without a stop of the launcher, the fencing follows the stop of the node's connection.
         if (stops.isEmpty())
             node.connection()
                     .flatMap(connection -> draft.newest(connection, Task.STOP))

@@ -49,13 +49,14 @@ public final class GraphDiagramWriter {
     }
 
     private Box box(PlannedAction action) {
-        Look look = look(action);
+        Look look = lookOf(action);
         boolean isShown = look == Look.DONE || look == Look.BLOCKED;
         if (isShown) shown.set(action.id());
         return new Box(action.id(), name(action), look, action.isPseudo(), isShown);
     }
 
-    private Look look(PlannedAction action) {
+    /// Returns `DONE` for a step of the transition, otherwise the reason why the action is left out.
+    private Look lookOf(PlannedAction action) {
         if (inGraph.get(action.id())) return Look.DONE;
         if (action.resource().filter(resource -> !assignment.isManaged(resource)).isPresent())
             return Look.UNMANAGED;
@@ -69,7 +70,7 @@ public final class GraphDiagramWriter {
         if (input.isDisabled() && !taken) return;
         boolean bothShown = shown.get(first.id()) && shown.get(then.id());
         // An order that is not in the graph is drawn only between visible boxes, and not if its
-        // only purpose is to free capacity.
+        // only purpose is to free capacity, which is what SAME_NODE_OR_TARGET alone means.
         boolean drawn =
                 taken || (bothShown && !input.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET));
         arrows.add(new Arrow(first.id(), name(first), then.id(), name(then), taken, drawn));
@@ -82,10 +83,10 @@ public final class GraphDiagramWriter {
                         .map(node -> " " + node.name())
                         .orElse(action.isPseudo() ? "" : " <none>");
         String prefix = action.cancelledTask().isPresent() ? "Cancel " : "";
-        var history =
+        var historyId =
                 action.resource()
                         .flatMap((Resource resource) -> situation.of(resource).historyId());
-        if (history.isPresent()) return prefix + historyKey(action, history.get()) + host;
+        if (historyId.isPresent()) return prefix + historyKey(action, historyId.get()) + host;
         if (action.is(Task.FENCE))
             return "stonith '" + action.meta().get("stonith_action") + "'" + host;
         if (host.isEmpty()) return action.key();
@@ -94,17 +95,17 @@ public final class GraphDiagramWriter {
 
     /// Returns the action's key for a clone instance whose id in the histories differs from its own, such as `db` for
     /// `db:1`.
-    private static String historyKey(PlannedAction action, String history) {
+    private static String historyKey(PlannedAction action, String historyId) {
         boolean notifies = action.is(Task.NOTIFY) || action.is(Task.NOTIFIED);
         if (notifies) {
-            return history
+            return historyId
                     + "_"
                     + action.meta().get("notify_key_type")
                     + "_notify_"
                     + action.meta().get("notify_key_operation")
                     + "_0";
         }
-        return history
+        return historyId
                 + "_"
                 + action.cancelledTask().orElse(action.task())
                 + "_"

@@ -42,7 +42,7 @@ final class ResourceOptionsReader {
                 unique,
                 promotable,
                 multipleActive(meta),
-                isDefault(meta, "resource-stickiness") ? 0 : score(meta, "resource-stickiness", 0),
+                isWordDefault(meta, "resource-stickiness") ? 0 : score(meta, "resource-stickiness", 0),
                 migrationThreshold(meta),
                 requires(definition, meta),
                 // As in Pacemaker, `reconnect_interval` replaces `failure-timeout`.
@@ -57,7 +57,7 @@ final class ResourceOptionsReader {
         return text != null && LenientParser.isTrue(text);
     }
 
-    private static boolean isDefault(Map<String, String> meta, String name) {
+    private static boolean isWordDefault(Map<String, String> meta, String name) {
         return "default".equalsIgnoreCase(meta.get(name));
     }
 
@@ -77,13 +77,13 @@ final class ResourceOptionsReader {
     private boolean isUnmanaged(Map<String, String> meta) {
         if (cluster.maintenanceMode() || isTrue(meta, "maintenance")) return true;
         return meta.containsKey("is-managed")
-                && !isDefault(meta, "is-managed")
+                && !isWordDefault(meta, "is-managed")
                 && !isTrue(meta, "is-managed");
     }
 
     private int migrationThreshold(Map<String, String> meta) {
         int infinity = Score.INFINITY.points();
-        if (isDefault(meta, "migration-threshold")) return infinity;
+        if (isWordDefault(meta, "migration-threshold")) return infinity;
         int threshold = score(meta, "migration-threshold", infinity);
         return threshold < 0 ? infinity : threshold;
     }

@@ -34,8 +34,8 @@ final class RememberedParameters {
         this.situation = situation;
         this.resource = resource;
         var activity = situation.of(resource);
-        // Only a resource that runs on one node without a failure is looked after, and only while
-        // no restart is pending.
+        // This class applies only to a resource that runs on one node without a failure, that an
+        // extra monitor can't harm, and that awaits no restart.
         boolean applies =
                 (activity.change().isKept() || ChangeMonitor.isWantedFor(resource))
                         && activity.active().size() == 1
@@ -108,15 +108,15 @@ final class RememberedParameters {
             if (deletion.isEmpty()
                     && history.record().entries().stream()
                             .noneMatch(RememberedParameters::isUnexpectedProbeResult)) continue;
-            Action check =
+            Action reminder =
                     ChangeMonitorPlanner.check(
                             draft, situation, resource, node, ChangeMonitor.REMINDER);
             // A deletion aborts the transition, and then only steps of the highest priority begin.
-            check.setPriority(Score.INFINITY.points());
-            deletion.ifPresent(first -> draft.relate(first, check, OrderFlag.PLAIN));
+            reminder.setPriority(Score.INFINITY.points());
+            deletion.ifPresent(first -> draft.relate(first, reminder, OrderFlag.PLAIN));
             // Marks the monitor's orders as inputs of the graph.
-            check.before().forEach(Relation::take);
-            return Optional.of(check);
+            reminder.before().forEach(Relation::take);
+            return Optional.of(reminder);
         }
         return Optional.empty();
     }

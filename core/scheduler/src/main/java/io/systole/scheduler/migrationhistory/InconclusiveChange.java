@@ -93,7 +93,7 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
         return entry.isLastFailure() && entry.interval().isRecurring();
     }
 
-    /// Whether the host's next result resolves the doubt.
+    /// Whether the host's next result decides whether the change is kept.
     public boolean endsByItself() {
         return stage != Stage.REJECTED;
     }
@@ -107,8 +107,8 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
         return entry.interval().isRecurring() && entry.note() instanceof Note.ChangeCheck;
     }
 
-    /// Returns the entries that show the state of the VM. While the VM is in doubt, the error or timeout of a monitor does not
-    /// count, because the monitor could not be repeated with the changed parameters.
+    /// Returns the entries that show the state of the VM. While a change is inconclusive (`isInDoubt`), the error or
+    /// timeout of a monitor does not count, because the monitor could not be repeated with the changed parameters.
     public static List<HistoryEntry> counted(List<HistoryEntry> entries, boolean isInDoubt) {
         return entries.stream()
                 .filter(it -> !isConfirmation(it))

@@ -40,7 +40,8 @@ import java.util.stream.Stream;
 /// An *attempt* is one history entry of a migration. Its *ends* are its source and target. The *subject* is the resource or
 /// clone instance that is examined; it is *single* if it may run only once, so that all nodes report on the same thing. A
 /// [NodeReport] has what one node has recorded since the attempt, and its *answer* is `OPEN` if that node has yet to be
-/// probed. A node is `DOWN` if it certainly runs nothing, and `LOST` if it can't be probed and will be fenced.
+/// probed. The report is *settled* if another start or migration has begun on that node since. A node is `DOWN` if it
+/// certainly runs nothing, and `LOST` if it can't be probed and will be fenced.
 public final class UncertainMigrations {
     private final OperationHistories status;
     private final InventoryBuilder inventoryBuilder;
@@ -220,8 +221,8 @@ public final class UncertainMigrations {
         if (!isStopping
                 || reachabilityOf(source) != NodeReachability.REACHABLE
                 || reachabilityOf(target) != NodeReachability.REACHABLE) return false;
-        var there = nodeReport(attempt, target, subject);
-        return there.hasArrived() && !there.isSettled() && there.answer() == ProbeAnswer.RUNS;
+        var onTarget = nodeReport(attempt, target, subject);
+        return onTarget.hasArrived() && !onTarget.isSettled() && onTarget.answer() == ProbeAnswer.RUNS;
     }
 
     /// Whether `migrate_to` is still running, and a probe has already found the resource on the target. This happens when the DC
@@ -250,16 +251,16 @@ public final class UncertainMigrations {
     /// - `migrate_to` has succeeded, `migrate_from` has no result, and one end is gone, the target has no history, or the
     ///   source has reported the resource absent.
     private boolean isUncertain(RecordedMigration attempt, MigratedResource subject) {
-        HistoryEntry last = attempt.entry();
+        HistoryEntry entry = attempt.entry();
         if (isUntraceable(attempt) || hasRunAgainSince(attempt, subject)) return false;
-        if (last.hasFailed()) return true;
+        if (entry.hasFailed()) return true;
         if (!attempt.isDeparture() || !attempt.namesBothNodes()) return false;
         String source = attempt.source();
         String target = attempt.target();
         boolean oneEndIsGone =
                 reachabilityOf(source) != NodeReachability.REACHABLE
                         || reachabilityOf(target) != NodeReachability.REACHABLE;
-        if (last.isPending()) return reachabilityOf(source) == NodeReachability.LOST;
+        if (entry.isPending()) return reachabilityOf(source) == NodeReachability.LOST;
         boolean arrivalIsUnknown =
                 status.arrivalOf(attempt)
                         .filter(arrival -> arrival.exitCode() != ExitCode.NONE_YET)
@@ -277,7 +278,7 @@ public final class UncertainMigrations {
     }
 
     /// Whether the attempt no longer matters: the resource has since been started, migrated again, or found on a third
-    /// host. `NodeReport.isSettled` means that a start or another migration has begun on that one node.
+    /// host.
     private boolean hasRunAgainSince(RecordedMigration attempt, MigratedResource subject) {
         return runsElsewhere(attempt, subject)
                 || status.nodes().stream()
@@ -310,16 +311,16 @@ public final class UncertainMigrations {
     /// Returns the node's answer, given its reachability. Nothing runs on a node that is down. On a lost node the resource
     /// may run, unless the node has reported it absent.
     private ProbeAnswer answer(RecordedMigration attempt, String host, MigratedResource subject) {
-        NodeReachability there = reachabilityOf(host);
-        if (there == NodeReachability.DOWN) return ProbeAnswer.ABSENT;
+        NodeReachability state = reachabilityOf(host);
+        if (state == NodeReachability.DOWN) return ProbeAnswer.ABSENT;
         // The history of a removed resource is deleted after its stop. A probe would write a new
         // history, which would be deleted again.
         if (subject.removed() && status.entries(host, subject.name()).isEmpty())
             return ProbeAnswer.ABSENT;
-        ProbeAnswer said = nodeReport(attempt, host, subject).answer();
-        return there == NodeReachability.LOST && said != ProbeAnswer.ABSENT
+        ProbeAnswer reported = nodeReport(attempt, host, subject).answer();
+        return state == NodeReachability.LOST && reported != ProbeAnswer.ABSENT
                 ? ProbeAnswer.LOST
-                : said;
+                : reported;
     }
 
     /// Concludes where the resource runs: by [EvidenceRules] if the answers mislead, otherwise by [LocationDecision].
@@ -341,12 +342,11 @@ public final class UncertainMigrations {
         var decision = new LocationDecision(source, atSource, others);
         // While probes are due, the places are provisional. Afterwards the table in the class
         // comment applies, unless each end has a clone instance of its own.
-        Map<Node, Place> places =
-                !nodesToProbe.isEmpty()
-                        ? decision.untilAnswered()
-                        : subject.isSameOnBothEnds(attempt)
-                                ? decision.ofSingleResource(arrival(attempt, subject))
-                                : decision.ofInstances();
+        Map<Node, Place> places;
+        if (!nodesToProbe.isEmpty()) places = decision.untilAnswered();
+        else if (subject.isSameOnBothEnds(attempt))
+            places = decision.ofSingleResource(arrival(attempt, subject));
+        else places = decision.ofInstances();
         if (places.isEmpty() && nodesToProbe.isEmpty()) return Optional.empty();
         // Until the source records a stop, Pacemaker's library sees the resource there, and SBD
         // would reset the source when it shuts down.

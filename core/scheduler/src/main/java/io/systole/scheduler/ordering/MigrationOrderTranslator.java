@@ -49,12 +49,12 @@ final class MigrationOrderTranslator {
         var first = order.first().resource();
         var then = order.then().resource();
         if (first.isEmpty() || then.isEmpty()) return;
-        int earlier = expanded.size();
+        int firstDerived = expanded.size();
         addForMigrationOfThen(order, first.get(), then.get(), expanded);
         // If the order may be dropped to break a cycle, so may the orders derived from it.
         if (order.flags().has(OrderFlag.YIELDS))
-            expanded.subList(earlier, expanded.size())
-                    .replaceAll(equivalent -> equivalent.with(OrderFlag.YIELDS));
+            expanded.subList(firstDerived, expanded.size())
+                    .replaceAll(derived -> derived.with(OrderFlag.YIELDS));
     }
 
     /// Adds the orders that `order` implies if `then` migrates. `migrate_to` takes the place of both its start and its

@@ -154,7 +154,7 @@ final class OrderFlagRules {
             switch (flag) {
                 // These flags change no action, but interleaved instances need their own relations.
                 case PLAIN, SERIAL -> {
-                    if (InterleavedOrders.applies(first, then)) dispatch(flag);
+                    if (InterleavedOrders.applies(first, then)) applyDownwards(flag);
                 }
                 case GATE_COUNT -> countRunnableFirst();
                 case REMOTE_PROBE_GATE -> applyRemoteProbeGate();
@@ -165,15 +165,15 @@ final class OrderFlagRules {
                     if (seenThen.required()) first.show();
                 }
                 default -> {
-                    if (then.resource().isPresent()) dispatch(flag);
+                    if (then.resource().isPresent()) applyDownwards(flag);
                     else recordChange(trackChanges(first, then, () -> applyToClusterAction(flag)));
                 }
             }
         }
 
-        /// Applies a flag to `then` and to its children. `PULLS_FIRST` reaches the children only if `first` belongs to a
-        /// clone or bundle.
-        private void dispatch(OrderFlag flag) {
+        /// Applies a flag to `then` and to its children. `PULLS_FIRST` reaches the children only if `first` is an action of
+        /// a clone or bundle itself, not of an instance.
+        private void applyDownwards(OrderFlag flag) {
             boolean onlyItself = flag == OrderFlag.PULLS_FIRST && !isOfCloneOrBundle(first);
             recordChange(
                     onlyItself
@@ -203,7 +203,7 @@ final class OrderFlagRules {
             boolean active =
                     first.resource().map(situation::of).map(a -> a.isActive()).orElse(false);
             if (!seenFirst.runnable() && active) relation.disable();
-            else if (then.resource().isPresent()) dispatch(OrderFlag.GATE);
+            else if (then.resource().isPresent()) applyDownwards(OrderFlag.GATE);
         }
 
         /// Applies a flag if `then` has no resource, such as a fencing. Most flags have no effect then.
@@ -278,13 +278,13 @@ final class OrderFlagRules {
             };
         }
 
-        /// Applies a flag to one pair. A member of a collective is updated at once, because the collective's state is derived
-        /// from its members.
+        /// Applies a flag to these two actions only, not to those of their children.
         private Change applyToPair(OrderFlag flag, Action from, Action to, EffectiveAction seen) {
             return trackChanges(from, to, () -> rules.apply(flag, from, to, seen));
         }
 
-        /// Runs `change`, and returns which of the two actions it has changed.
+        /// Runs `change`, and returns which of the two actions it has changed. If `to` has changed and belongs to a
+        /// member of a collective, it is updated at once, because the collective's state is derived from its members.
         private Change trackChanges(Action from, Action to, Runnable change) {
             var fromBefore = RequirementPropagation.Stored.of(from);
             var toBefore = RequirementPropagation.Stored.of(to);

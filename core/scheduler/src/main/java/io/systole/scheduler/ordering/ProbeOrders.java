@@ -43,7 +43,7 @@ final class ProbeOrders {
 
     void add(List<ActionOrder> orders) {
         for (Resource resource : assignment.topLevel())
-            resource.forEachPrimitive(this::afterProbes);
+            resource.forEachPrimitive(this::extendProbeOrders);
         for (ActionOrder order : orders) afterProbesInsteadOfStop(order);
         if (situation.inventory().policy().has(Behavior.WAIT_BEFORE_SHUTDOWN))
             List.copyOf(draft.actions()).stream()
@@ -62,7 +62,7 @@ final class ProbeOrders {
     }
 
     /// Extends the existing orders after the resource's probes to the starts and restarts that follow from them.
-    private void afterProbes(Primitive resource) {
+    private void extendProbeOrders(Primitive resource) {
         for (Action probe : draft.all(resource, Task.MONITOR)) {
             for (Relation relation : List.copyOf(probe.after()).reversed()) {
                 Action then = relation.other();
@@ -89,14 +89,14 @@ final class ProbeOrders {
         if (!isOwnCloneStart) return;
         for (Relation next : List.copyOf(then.after()).reversed()) {
             Action start = next.other();
-            boolean waits =
+            boolean startsInactiveInstance =
                     start.is(Task.START)
                             && start.resource()
                                     .filter(r ->
                                             r.topIncludingBundle() == top
                                                     && !situation.of(r).isActive())
                                     .isPresent();
-            if (waits) draft.relate(probe, start, OrderFlag.PLAIN, OrderFlag.GATE);
+            if (startsInactiveInstance) draft.relate(probe, start, OrderFlag.PLAIN, OrderFlag.GATE);
         }
     }
 
@@ -109,15 +109,15 @@ final class ProbeOrders {
         Resource resource = then.resource().orElse(null);
         if (resource instanceof Primitive primitive && !probe.belongsTo(primitive)) {
             if (then.is(Task.START) || then.is(Task.PROMOTE)) {
-                TaskName down = then.is(Task.START) ? Task.STOP : Task.DEMOTE;
-                for (Action stop : draft.all(primitive, down)) {
+                TaskName inverse = then.is(Task.START) ? Task.STOP : Task.DEMOTE;
+                for (Action stop : draft.all(primitive, inverse)) {
                     if (!stop.isPseudo()) draft.relate(probe, stop, OrderFlag.PLAIN);
                 }
             }
         }
         for (Relation relation : List.copyOf(then.after()).reversed()) {
             if (relation.has(OrderFlag.PULLS_THEN)
-                    || leadsInside(probe, resource, relation.other())) {
+                    || isRestartingChild(probe, resource, relation.other())) {
                 delayRestarts(probe, relation.other(), seen);
             }
         }
@@ -126,17 +126,17 @@ final class ProbeOrders {
     /// Whether `next` belongs to a member or instance of the collective, which would restart with the collective. The
     /// probed resource's own parent doesn't count. Of an interleaved clone only the instance on the probed resource's node
     /// counts.
-    private boolean leadsInside(
+    private boolean isRestartingChild(
             Action probe, @org.jspecify.annotations.Nullable Resource collective, Action next) {
         if (!(collective instanceof Collective) || next.resource().isEmpty()) return false;
         Resource own = probe.resource().orElseThrow();
         if (own.parent().filter(collective::equals).isPresent()) return false;
         Resource child = next.resource().get();
-        boolean direct =
+        boolean isMemberOrInstance =
                 child.parent().filter(collective::equals).isPresent()
                         && !(child instanceof Clone)
                         && !(child instanceof Bundle);
-        if (!direct) return false;
+        if (!isMemberOrInstance) return false;
         if (!(collective instanceof Clone clone) || !clone.copies().interleave()) return true;
         return assignment.location(own).isPresent()
                 && assignment.location(own).equals(assignment.location(child));
@@ -166,7 +166,7 @@ final class ProbeOrders {
     }
 
     /// Returns the flags for the order after a probe. It only sets a sequence, but keeps the conditions under which the
-    /// order after the stop applies.
+    /// order after the stop applies. Flags that consist only of such a condition stay as they are.
     private static OrderFlags flagsFor(OrderFlags flags) {
         if (flags.isJust(OrderFlag.REQUIRED_SAME_NODE)
                 || flags.isJust(OrderFlag.SAME_NODE_OR_TARGET)) return flags;

@@ -39,7 +39,7 @@ public final class ImpactAnalysis {
     private final DirectCauses directCauses;
 
     /// Traces an interruption along the constraints to its *root*, the resource in which it begins.
-    private final OutageCauses possibleCauses;
+    private final OutageCauses outageCauses;
 
     /// The clone instances whose stop on a drained node is not reported as an outage.
     private final Set<Primitive> leaving;
@@ -58,7 +58,7 @@ public final class ImpactAnalysis {
         this.effects = new PlanEffects(situation, assignment, plan);
         this.constraintIndex = new ConstraintIndex(situation.inventory(), constraints);
         this.directCauses = new DirectCauses(effects, drift, constraintIndex);
-        this.possibleCauses = new OutageCauses(effects, constraintIndex, directCauses);
+        this.outageCauses = new OutageCauses(effects, constraintIndex, directCauses);
         var consent = new Consent(constraintIndex, effects, situation);
         this.assignment = assignment;
         this.plan = plan;
@@ -68,7 +68,7 @@ public final class ImpactAnalysis {
             if (!(resource instanceof Primitive primitive) || isIgnored(primitive)) continue;
             var effect = effects.interruption(primitive);
             if (effect.isEmpty()) continue;
-            var cause = possibleCauses.of(primitive);
+            var cause = outageCauses.of(primitive);
             var allowed = consent.justification(primitive, cause);
             var it = effect.get();
             interruptions.add(new Interruption(primitive, it.from(), it.to(), cause, allowed));
@@ -222,7 +222,7 @@ public final class ImpactAnalysis {
     ///
     /// @param widely whether to add the resource's dependencies, and the owners of impossible actions that it waits for
     public Stream<Primitive> possibleCauses(Primitive resource, boolean widely) {
-        return possibleCauses.possibleCauses(resource, widely);
+        return outageCauses.possibleCauses(resource, widely);
     }
 
     /// Returns the resources that are held where they are.
@@ -232,6 +232,7 @@ public final class ImpactAnalysis {
         return assignment.holds().inPlace().stream()
                 .filter(hold -> staysInPlace(hold.resource()))
                 .map(hold -> {
+                    // `kind` is a key for grouping equal causes, for which the text serves, too.
                     String text = because.apply(hold);
                     return new HeldResource(
                             hold.resource().id(),

@@ -131,8 +131,8 @@ public final class Assignment {
         return highest(resource, ResourcePlacement::current);
     }
 
-    /// Returns the role after the transition. UNKNOWN means started if the resource has a node, otherwise stopped. A collective
-    /// has the highest role of its children.
+    /// Returns the role after the transition. UNKNOWN means started if the resource has a node, otherwise stopped. A
+    /// group or clone has the highest role of its children, and a bundle is always UNKNOWN.
     public Role nextRole(Resource resource) {
         return highest(resource, ResourcePlacement::next);
     }

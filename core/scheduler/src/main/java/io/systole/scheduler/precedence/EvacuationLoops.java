@@ -16,8 +16,9 @@ import java.util.Set;
 /// Breaks ordering cycles when a node is evacuated before it is fenced: the live migrations away from the node must not wait for
 /// anything that comes after the fencing. (Orders that rule out a live migration have been applied before.)
 ///
-/// A migration may wait for other resources to stop and free capacity on its target. These stops then don't wait for failed
-/// resources that stop only by the fencing. Nor do clone instances wait for the instance on the fenced node.
+/// A migration may wait for other resources to stop and free capacity on its target. That wait is kept if possible, and the
+/// cycle is broken behind it: those stops no longer wait for failed resources on the fenced node, nor a clone's stop for
+/// the fencing.
 ///
 /// @param inputs decides whether an action really waits for another by a given [Relation]
 public record EvacuationLoops(
@@ -56,6 +57,7 @@ public record EvacuationLoops(
             if (!inputs.leadsTo(fence, relation, migration)) continue;
             boolean waitsForCapacity = relation.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET);
             if (waitsForCapacity) dontWaitForFailed(relation.other(), fence, new HashSet<>());
+            // A wait for capacity is given up only if the cycle is still there.
             if (!waitsForCapacity || inputs.leadsTo(fence, relation, migration)) relation.disable();
         }
     }

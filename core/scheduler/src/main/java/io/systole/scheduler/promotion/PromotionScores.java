@@ -43,7 +43,7 @@ public final class PromotionScores {
     }
 
     /// Returns the instance's promotion score on the node, which for a group is the sum over its members; empty if no
-    /// attribute has one.
+    /// attribute has one, or the instance may not run on the node.
     Optional<Score> of(Resource instance, Node node) {
         if (!(instance instanceof Group group)) return ofPrimitive((Primitive) instance, node);
         Optional<Score> sum = Optional.empty();
@@ -60,7 +60,7 @@ public final class PromotionScores {
     }
 
     private Optional<Score> ofPrimitive(Primitive primitive, Node node) {
-        if (!isAbout(primitive, node)) return Optional.empty();
+        if (!ownsAttribute(primitive, node)) return Optional.empty();
         NodeScores scores = placements.scores(primitive);
         if (!scores.has(node) || scores.of(node).isNegative()) return Optional.empty();
         String name = situation.of(primitive).historyId().orElse(primitive.id());
@@ -76,7 +76,7 @@ public final class PromotionScores {
     ///
     /// Anonymous instances share the attribute: it belongs to the instance that is active on the node or, if none is active
     /// but one is known there, to all of them. An instance that is known nowhere yet takes the attribute of any node.
-    private boolean isAbout(Primitive primitive, Node node) {
+    private boolean ownsAttribute(Primitive primitive, Node node) {
         var activity = situation.of(primitive);
         if (!primitive.isUnique()) {
             var active = peerActiveOn(primitive, node);
@@ -103,7 +103,8 @@ public final class PromotionScores {
         return false;
     }
 
-    /// The counterpart of the primitive in another instance.
+    /// Returns the primitive's *peer* in an instance of its clone: the instance itself, or the same member of a cloned
+    /// group.
     private static Optional<Primitive> peer(Resource instance, Primitive primitive) {
         if (instance instanceof Primitive own) return Optional.of(own);
         for (Resource member : instance.children())

@@ -99,12 +99,12 @@ final class HistoryReplay {
         applyObservation(entry, result, expired);
         if (expired && discardExpired(entry, result, masked)) return;
         if (masked) {
-            update(entry, entry.expectedExitCode(), /* masked= */ true);
+            applyExitCode(entry, entry.expectedExitCode(), /* masked= */ true);
             builder.recordFailure(resource, node, entry, /* masked= */ true);
             builder.banOwner(resource, node.node, "not installed there");
             return;
         }
-        evaluate(entry, result);
+        applyStatus(entry, result);
     }
 
     /// Applies the result of a [ChangeMonitor], which tests changed parameters on a healthy resource. Its entry has
@@ -163,8 +163,8 @@ final class HistoryReplay {
     /// Applies what the exit code shows, whatever the operation was: the resource is degraded, promoted or stopped, or the
     /// agent can't run the operation on this node (`denied`).
     private void applyObservation(HistoryEntry entry, OperationResult result, boolean expired) {
-        boolean leaving = node.shuttingDown && !node.online;
-        if (result.degraded() && !expired && !leaving)
+        boolean hasShutDown = node.shuttingDown && !node.online;
+        if (result.degraded() && !expired && !hasShutDown)
             builder.recordFailure(resource, node, entry, /* masked= */ false);
         switch (result.observed()) {
             case NOTHING -> {}
@@ -186,7 +186,8 @@ final class HistoryReplay {
     }
 
     /// Handles an entry whose failure has expired. An expired masked probe makes the state unknown, so that the node is
-    /// probed again. A recurring operation with an expired failure is scheduled again.
+    /// probed again. The failure of a one-time operation is dropped. A recurring operation is scheduled again if its node
+    /// is clean; on any other node its failure is evaluated as usual.
     ///
     /// @return whether the entry needs no further evaluation
     private boolean discardExpired(HistoryEntry entry, OperationResult result, boolean masked) {
@@ -201,18 +202,18 @@ final class HistoryReplay {
         return true;
     }
 
-    private void evaluate(HistoryEntry entry, OperationResult result) {
+    private void applyStatus(HistoryEntry entry, OperationResult result) {
         switch (result.status()) {
             case PENDING -> notePending(entry);
-            case DONE -> update(entry, result.exitCode(), /* masked= */ false);
+            case DONE -> applyExitCode(entry, result.exitCode(), /* masked= */ false);
             case NOT_INSTALLED -> {
                 var options = options(entry);
                 OnFail onFail = options.onFail(activity.managed);
-                Role after = options.roleAfter(onFail);
+                Role roleLimit = options.roleAfter(onFail);
                 // As in Pacemaker, a missing agent can't be ignored.
                 if (onFail == OnFail.IGNORE) strategy = OnFail.BAN;
                 builder.banOwner(resource, node.node, "not installed there");
-                fail(entry, result, onFail, after);
+                fail(entry, result, onFail, roleLimit);
             }
             case NOT_CONNECTED -> {
                 failConnection();
@@ -260,7 +261,7 @@ final class HistoryReplay {
                 onFail == OnFail.IGNORE
                         || (onFail == OnFail.RESTART_CONTAINER && entry.task().equals(Task.STOP));
         if (ignored) {
-            update(entry, entry.expectedExitCode(), /* masked= */ false);
+            applyExitCode(entry, entry.expectedExitCode(), /* masked= */ false);
             activity.failureIgnored = true;
             builder.recordFailure(resource, node, entry, /* masked= */ false);
             if (onFail == OnFail.RESTART_CONTAINER && !strategy.isMoreSevereThan(OnFail.RESTART))
@@ -317,17 +318,17 @@ final class HistoryReplay {
     }
 
     /// Updates the resource's state after an operation with this exit code.
-    private void update(HistoryEntry entry, int exitCode, boolean masked) {
+    private void applyExitCode(HistoryEntry entry, int exitCode, boolean masked) {
         if (exitCode == ExitCode.NOT_INSTALLED || masked) {
             activity.role = Role.STOPPED;
         } else if (exitCode == ExitCode.NOT_RUNNING) {
             forgetFailure();
         } else {
-            updateByTask(entry);
+            applySuccess(entry);
         }
     }
 
-    private void updateByTask(HistoryEntry entry) {
+    private void applySuccess(HistoryEntry entry) {
         switch (entry.task()) {
             case Task.MONITOR -> {
                 raiseToActive();
@@ -372,7 +373,7 @@ final class HistoryReplay {
     }
 
     /// Cancels the earlier failures after a success. An `on-fail` that is meant to outlast the recovery, such as `stop` or
-    /// `fence`, stays in force.
+    /// `fence`, stays in force. So does the reset of a remote node whose connection must wait for a `reconnect_interval`.
     private void forgetFailure() {
         boolean forgiven =
                 switch (strategy) {
@@ -387,8 +388,8 @@ final class HistoryReplay {
 
     /// Applies a failure that counts.
     ///
-    /// @param after the role to which `on-fail` limits the resource
-    private void fail(HistoryEntry entry, OperationResult result, OnFail onFail, Role after) {
+    /// @param roleLimit the role to which `on-fail` limits the resource
+    private void fail(HistoryEntry entry, OperationResult result, OnFail onFail, Role roleLimit) {
         lastFailure = entry;
         boolean notInstalled = result.exitCode() == ExitCode.NOT_INSTALLED;
         // An asymmetric cluster is not expected to have each agent on each node.
@@ -417,9 +418,9 @@ final class HistoryReplay {
         if (entry.isProbe() && notInstalled) activity.role = Role.STOPPED;
         else raiseToActive();
         // `STARTED` means that `on-fail` does not limit the role.
-        if (after != Role.STARTED && activity.requestedRole.below(after))
-            activity.requestedRole = after;
-        if (after == Role.STOPPED) {
+        if (roleLimit != Role.STARTED && activity.requestedRole.below(roleLimit))
+            activity.requestedRole = roleLimit;
+        if (roleLimit == Role.STOPPED) {
             builder.scoreChanges.add(
                     new ScoreChange.BanFromAll(resource.uniqueOwner(), "on-fail=stop"));
         }

@@ -50,7 +50,7 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
         if (reach == Reach.UNTIL_AT_REST
                 && (outages.values().stream().anyMatch(it -> staysDown(it, host))
                         || !promoted.isEmpty()
-                        || hasUnevenClones(before))) follow(host, forecast, outages);
+                        || hasUnevenClones(before))) applyLaterPlans(host, forecast, outages);
         return new LossSimulation(
                 List.copyOf(outages.values()), EventImpact.Unpromoted.among(promoted, forecast));
     }
@@ -73,13 +73,13 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
         var outages = new LinkedHashMap<String, Outage>();
         ImpactReport impact = plan.impact();
         for (Outage it : impact.outages()) outages.put(it.resource(), it);
-        var others = new HashSet<>(before.runningOn(host));
-        others.removeAll(outages.keySet());
-        impact.live().forEach(move -> others.remove(move.resource()));
-        others.removeIf(plan.input().cib().resources()::isFenceDevice);
-        if (!others.isEmpty())
+        var untouched = new HashSet<>(before.runningOn(host));
+        untouched.removeAll(outages.keySet());
+        impact.live().forEach(move -> untouched.remove(move.resource()));
+        untouched.removeIf(plan.input().cib().resources()::isFenceDevice);
+        if (!untouched.isEmpty())
             for (Outcome it : plan.explanation().outcomes())
-                if (others.contains(it.name()))
+                if (untouched.contains(it.name()))
                     for (Why why : plan.explanation().why(it.resource()))
                         outages.put(it.resource(), unplanned(why, host, before.isFencingEnabled()));
         return outages;
@@ -128,7 +128,7 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
 
     /// Updates the outages from the later transitions: corrects where each resource ends up, and adds the resources that stop
     /// later for good. The outages of clone instances stay unchanged, because instance numbers change from plan to plan.
-    private static void follow(
+    private static void applyLaterPlans(
             NodeName host, TransitionForecast forecast, Map<String, Outage> outages) {
         var later = new HashMap<String, Outage>();
         forecast.plans()
@@ -137,7 +137,8 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
                         plan.impact().outages().forEach(it -> later.put(it.resource(), it)));
         Schedule last = forecast.last();
         for (PrimitiveState end : last.explanation().observation().primitives()) {
-            // In a simulation a remote node is back as soon as it has been fenced.
+            // In a simulation a lost remote node is back as soon as it has been fenced. Its connection
+            // and the resources that run on it again must not count as recovered.
             if (host.isSame(end.id()) || end.nodes().contains(host)) continue;
             Optional<NodeName> node = end.nodes().stream().findFirst();
             // A resource is not recovered if it is unmanaged, or if the cluster never becomes idle.

@@ -41,7 +41,7 @@ record HostSystem(Programs programs, Path root) {
         }
 
         boolean hasInEnvironment(String... settings) {
-            return words(directory.resolve("environ")).containsAll(List.of(settings));
+            return nulSeparated(directory.resolve("environ")).containsAll(List.of(settings));
         }
 
         boolean isChildOf(RootProcess parent) {
@@ -90,7 +90,7 @@ record HostSystem(Programs programs, Path root) {
         var found = new ArrayList<RootProcess>();
         try (var directories = Files.newDirectoryStream(root.resolve("proc"), "[0-9]*")) {
             for (Path directory : directories) {
-                var process = new RootProcess(directory, words(directory.resolve("cmdline")));
+                var process = new RootProcess(directory, nulSeparated(directory.resolve("cmdline")));
                 if (commandLine.matcher(String.join(" ", process.arguments)).find()
                         && process.number("status", "Uid").equals(OptionalLong.of(0))
                         && !isSetuid(directory.resolve("exe"))) found.add(process);
@@ -107,7 +107,7 @@ record HostSystem(Programs programs, Path root) {
         }
     }
 
-    private static List<String> words(Path file) {
+    private static List<String> nulSeparated(Path file) {
         return List.of(read(file).split("\0"));
     }
 

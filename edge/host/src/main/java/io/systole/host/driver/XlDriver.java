@@ -84,6 +84,7 @@ final class XlDriver implements GuestDriver {
 
     /// Destroys a domain if it still has this name, the name is that of a migration's second domain, and it does not run.
     void removeLeftover(int id, String name) throws IOException {
+        // `isCopy` looks only at the name.
         if (!new XenDomain(name, id, State.PAUSED, /* isSent= */ false).isCopy())
             throw new IOException("'%s' is not the name of a leftover".formatted(name));
         if (xl.list().stream()
@@ -95,7 +96,9 @@ final class XlDriver implements GuestDriver {
         xl.destroy(id);
     }
 
-    /// Compares only the disks. A paused guest is reported with the leftovers, because a migration may have paused it.
+    /// Compares the running guests' disks, and nothing else, with their definitions. The disks are read again for a new
+    /// domain, or when they are too old. `pause` stays empty: a migration may have paused the guest, so the report of the
+    /// leftovers covers that.
     @Override
     public synchronized Inspection inspect(Map<String, Definition> defined) throws IOException {
         Instant now = clock.instant();

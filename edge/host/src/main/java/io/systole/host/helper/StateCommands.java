@@ -60,6 +60,7 @@ public final class StateCommands {
         if (domain.stateCopy().isEmpty()) return;
         String message =
                 "The TPM state or UEFI variables of %s %s, so it may start with older ones: %s. Check that storage.";
+        // The warning is sent after STOP_WAIT, unless the end of the save has cancelled it.
         var warning =
                 CompletableFuture.supplyAsync(
                                 () -> domain.stateCopy().get().directory() + " is slow",
@@ -96,7 +97,8 @@ public final class StateCommands {
             return;
         }
         keeper.adopt(guest.xml(), copy, /* isRunning= */ true);
-        // The hook reads the state copy from the running domain when that stops or migrates.
+        // Name the state copy in the running domain's metadata, where the hook looks for it when the
+        // domain stops or migrates.
         guests.note(definition.hypervisor(), definition.name(), copy);
     }
 
@@ -120,7 +122,8 @@ public final class StateCommands {
         hook.install();
     }
 
-    /// Replaces the hook of an earlier release, through which the running guests have started.
+    /// Replaces the hook of an earlier release. The running guests have started through that hook, so they are first
+    /// marked as started from their state copies.
     public void upgradeHook() throws IOException {
         keeper.trackRunningGuests();
         hook.upgrade();

@@ -34,8 +34,9 @@ public final class LibvirtHook {
     private final Path hook;
     private final Path script;
 
-    /// Holds the marker files, and the lock that keeps other processes from changing the hook at the same time.
-    private final HelperDirectories notes;
+    /// Holds the marker files, and the lock that keeps other processes from changing the hook at the same time. An action
+    /// under the lock must have a result, so each returns the path of the hook, which nobody uses.
+    private final HelperDirectories directories;
 
     private final HookTrial trial;
 
@@ -61,11 +62,11 @@ public final class LibvirtHook {
     public LibvirtHook(Programs programs, Path root, Path script) {
         this.hook = root.resolve(StateCopy.HOOK.substring(1));
         this.script = script;
-        this.notes = new HelperDirectories(root);
+        this.directories = new HelperDirectories(root);
         this.trial = new HookTrial(programs, root);
-        this.passed = notes.untilReboot("hook-passed");
-        this.reserved = notes.untilReboot("hook-reserved");
-        this.refusal = notes.lasting("hook-refused");
+        this.passed = directories.untilReboot("hook-passed");
+        this.reserved = directories.untilReboot("hook-reserved");
+        this.refusal = directories.lasting("hook-refused");
     }
 
     /// Returns why libvirt may not run the hook, if the last trial has shown that.
@@ -89,7 +90,7 @@ public final class LibvirtHook {
 
     /// Finds out whether the hook works here. A host that has none is left without one.
     public synchronized void test() throws IOException {
-        notes.exclusively(
+        directories.exclusively(
                 "hook",
                 () -> {
                     boolean wasInstalled = isInstalled();
@@ -101,7 +102,7 @@ public final class LibvirtHook {
 
     /// Installs the hook for a VM that is about to be added.
     public synchronized void install() throws IOException {
-        notes.exclusively(
+        directories.exclusively(
                 "hook",
                 () -> {
                     HelperDirectories.write(reserved, "");
@@ -112,12 +113,13 @@ public final class LibvirtHook {
 
     /// Replaces the hook of an earlier release.
     public synchronized void upgrade() throws IOException {
-        notes.exclusively("hook", this::placeAndTry);
+        directories.exclusively("hook", this::placeAndTry);
     }
 
     /// Makes sure that the hook exists, unless libvirt has refused it before: each trial of a forbidden hook puts the other guests
     /// at risk for a moment, so only an operator repeats it. [#absence] reports a failure.
     public void require() throws IOException {
+        // A VM needs the hook now, so the reservation has served its purpose.
         Files.deleteIfExists(reserved);
         boolean isInstalled = isInstalled();
         if (isInstalled && isCurrent() && isRecent(passed, TRIAL_LIFETIME)) {
@@ -134,7 +136,7 @@ public final class LibvirtHook {
 
     private synchronized void attempt() {
         try {
-            notes.exclusively("hook", this::placeAndTry);
+            directories.exclusively("hook", this::placeAndTry);
         } catch (IOException failure) {
             lastFailure = FileErrors.describe(failure);
         }
@@ -143,7 +145,7 @@ public final class LibvirtHook {
     /// Removes the hook, which no VM needs.
     public synchronized void withdraw() throws IOException {
         if (!FileErrors.exists(hook, NOFOLLOW_LINKS)) return;
-        notes.exclusively(
+        directories.exclusively(
                 "hook",
                 () -> {
                     if (!isRecent(reserved, RESERVATION)) Files.deleteIfExists(hook);
@@ -157,8 +159,6 @@ public final class LibvirtHook {
 
     /// Installs the current script, and runs a trial. A new hook stays only if it passes. A hook that was there before
     /// stays unless libvirt refuses it, because guests rely on it.
-    ///
-    /// @return the hook's path, only because an action under the lock must have a result
     private Path placeAndTry() throws IOException {
         boolean keepsHook = isInstalled();
         // An existing hook is brought up to date even if libvirt is not available for a trial.
@@ -212,8 +212,8 @@ public final class LibvirtHook {
         Files.move(temporary, hook, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static boolean isRecent(Path note, Duration lifetime) throws IOException {
-        return FileStamp.of(note)
+    private static boolean isRecent(Path marker, Duration lifetime) throws IOException {
+        return FileStamp.of(marker)
                 .filter(it -> isWithin(lifetime, it.modified().toInstant()))
                 .isPresent();
     }

@@ -109,18 +109,18 @@ public record WhatIfRequest(
             requests.add(new DrainHosts(drained, /* reason= */ Optional.empty()));
         List<NodeName> returning = NameValidator.hosts(document, undrain);
         if (!returning.isEmpty()) requests.add(new UndrainHosts(returning, stay));
-        requests.addAll(moves(now, migrate, MigrateResource::new));
-        requests.addAll(moves(now, relocate, RelocateResource::new));
+        requests.addAll(withHosts(now, migrate, MigrateResource::new));
+        requests.addAll(withHosts(now, relocate, RelocateResource::new));
         requests.addAll(changes(document, start, StartResource::new));
         requests.addAll(changes(document, stop, StopResource::new));
         requests.addAll(changes(document, restart, RestartResource::new));
         requests.addAll(
-                moves(
+                withHosts(
                         now,
                         pin,
                         (vm, host) -> new PinResource(vm, host, /* until= */ Optional.empty())));
         requests.addAll(
-                moves(
+                withHosts(
                         now,
                         avoid,
                         (vm, host) -> new AvoidResource(vm, host, /* until= */ Optional.empty())));
@@ -141,11 +141,11 @@ public record WhatIfRequest(
     }
 
     /// Creates a request for each pair of a VM and a host. An empty host name stands for the best host.
-    private static List<Request> moves(
+    private static List<Request> withHosts(
             FeedSnapshot now,
-            Map<String, String> moves,
+            Map<String, String> hostByVm,
             BiFunction<String, NodeName, Request> request) {
-        return moves.entrySet().stream()
+        return hostByVm.entrySet().stream()
                 .map(move -> {
                     String vm = movable(now.document(), move.getKey());
                     return move.getValue().isEmpty()

@@ -190,11 +190,11 @@ public final class ClusterFeed implements AutoCloseable {
             // Report the failure once, and keep running: the next CIB may be computable again.
             if (!latest.status().failures().contains(OUT_OF_DATE)) {
                 LOG.log(Level.ERROR, "The state of the cluster can't be computed", failure);
-                ClusterStatus old = latest.status().with(OUT_OF_DATE);
+                ClusterStatus stale = latest.status().with(OUT_OF_DATE);
                 latest =
-                        FeedSnapshot.of(latest.snapshot(), latest.view(), old, name)
+                        FeedSnapshot.of(latest.snapshot(), latest.view(), stale, name)
                                 .with(events.latest() + 1);
-                events.add(latest.index(), List.of(Event.State.of(old)));
+                events.add(latest.index(), List.of(Event.State.of(stale)));
             }
         }
         return Duration.ofNanos(System.nanoTime() - began);
@@ -264,6 +264,7 @@ public final class ClusterFeed implements AutoCloseable {
         return news;
     }
 
+    /// Sends the progress of the running migrations, which changes while the CIB does not.
     private void publishProgress() {
         boolean isMigrating =
                 latest.status().resources().stream()

@@ -73,6 +73,7 @@ public final class Journal implements AutoCloseable {
             lastVersion = update.version();
         } catch (IOException full) {
             endFile();
+            // A file that was begun for this update has no complete entry.
             if (!continuesFile) Files.deleteIfExists(files.file(at));
             throw full;
         }

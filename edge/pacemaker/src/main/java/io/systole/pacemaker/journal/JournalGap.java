@@ -58,6 +58,7 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
 
     /// Adds another host's entries for this period to the journal.
     ///
+    /// @param kept  the age at which the journal's files are deleted
     /// @param other the output of [JournalReader#copy] on that host, from [#earliest] to [#latest]
     public void fill(Path directory, Period kept, InputStream other) throws IOException {
 
@@ -68,8 +69,8 @@ public record JournalGap(Instant from, CibVersion before, Instant until, CibVers
     }
 
     /// Returns the entries of another host that belong in the gap. A single change may raise the version by more than one (a
-    /// *leap*), which looks like a gap unless the change is stored as a patch. So a leap at either end of the gap is included,
-    /// with the CIB before it.
+    /// *leap*), which looks like a gap unless the change is stored as a patch. So the result also has a leap that
+    /// ends at `after`. If the result would begin with a leap, the entry before that is added, to which the patch applies.
     public List<JournalEntry> knownTo(PastCibs other) throws IOException {
         var all = new ArrayList<JournalEntry>();
         other.between(earliest(), latest(), all::add);

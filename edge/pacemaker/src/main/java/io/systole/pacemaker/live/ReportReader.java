@@ -64,7 +64,7 @@ public final class ReportReader {
         this.clock = clock;
     }
 
-    /// Reads the attributes of these types in their order. A failure makes the whole result unreadable.
+    /// Reads the attributes of `types`, then those of `further`. A failure makes the whole result unreadable.
     private ReportAttributes query(List<ReportType<?>> types, ReportType<?>... further) {
         var values = new TreeMap<String, Map<String, String>>();
         try {
@@ -108,14 +108,15 @@ public final class ReportReader {
         return new PrecheckReports(query(PRECHECKS), document, clock.instant());
     }
 
-    /// Returns the precheck results of all hosts, with how current they are compared with the last [#repeatPrechecks].
+    /// Returns the precheck results of all hosts, and which hosts have not answered the last [#repeatPrechecks].
     public HostPrechecks prechecks(Element document) {
         return new PrecheckReports(
                         query(PRECHECKS, HostSignals.SCHEDULER), document, clock.instant())
                 .combined(lastRequest);
     }
 
-    /// Requests new prechecks from all hosts, and waits up to 5 s for the hosts that have reported before.
+    /// Requests new prechecks from all hosts, and waits up to 5 s for the hosts that have reported before. If no host has
+    /// a current report, nobody would answer, so nothing is requested.
     public void repeatPrechecks(Element document) throws InterruptedException {
         Instant began = clock.instant();
         try {

@@ -76,11 +76,16 @@ public final class MessageText {
         public int read(byte[] into, int from, int most) throws IOException {
             if (remaining == 0) return -1;
             int count = in.read(into, from, Math.min(most, remaining));
-            // Only the zero byte may follow the text. Reading to the end verifies the checksum.
-            if (count < 0 || (count == remaining && (in.read() > 0 || in.read() >= 0)))
+            if (count < 0 || (count == remaining && !readTerminator()))
                 throw new IOException("it has another length than its message says");
             remaining -= count;
             return count;
+        }
+
+        /// Reads on after the text, and returns whether at most the zero byte follows. Reaching the end verifies the
+        /// checksum.
+        private boolean readTerminator() throws IOException {
+            return in.read() <= 0 && in.read() < 0;
         }
 
         @Override
