@@ -94,6 +94,7 @@ final class PreferenceOnlyMoves {
         // A promoted role that is itself colocated with something follows its colocation.
         if (context.partners.thisWith(promoted).stream()
                 .anyMatch(it -> it.dependentRole() == Role.PROMOTED)) return false;
+        // Collect the resources that would have to follow the promoted role.
         var together = new LinkedHashSet<Primitive>();
         for (Colocation colocation : context.constraints.withThis(promoted.top()))
             if (colocation.primaryRole() == Role.PROMOTED && colocation.score().isInfinity())
@@ -102,11 +103,12 @@ final class PreferenceOnlyMoves {
         together.removeIf(it -> builder.node(it).filter(node -> node != home).isPresent());
         var spared = together.stream().filter(it -> mustKeepRunning(it, home)).findFirst();
         together.addAll(promoted.primitives());
-        if (spared.isEmpty()
-                || context.inventory.nodes().stream()
+        if (spared.isEmpty()) return false;
+        boolean isForcedAway =
+                context.inventory.nodes().stream()
                         .anyMatch(node ->
-                                builder.isUsable(node) && hasForcingLocation(together, home, node)))
-            return false;
+                                builder.isUsable(node) && hasForcingLocation(together, home, node));
+        if (isForcedAway) return false;
         recordSkipped(together, home, new SkippedMove(spared.get(), target, spared.get()));
         return true;
     }
@@ -132,7 +134,7 @@ final class PreferenceOnlyMoves {
     }
 
     /// Returns a service that would have to leave the node if the resources `together` moved there: either because of a negative
-    /// colocation, or because they would take the service's room.
+    /// colocation, or because they would take the service's room. The default placement strategy ignores room.
     private Optional<Primitive> serviceDrivenAway(Set<Primitive> together, Node node) {
         var rival =
                 together.stream()
@@ -147,7 +149,8 @@ final class PreferenceOnlyMoves {
             return rival;
         Utilization free = builder.free(node);
         for (Primitive member : together) free = free.minus(builder.need(member));
-        // The residents that are not placed yet must fit into the room that would be left.
+        // The resources that run on the node and are not placed yet must fit into the room that
+        // would be left. If they don't, the last protected one is named.
         Optional<Primitive> service = Optional.empty();
         boolean allFit = true;
         for (Primitive resident : situation.runningOn(node)) {

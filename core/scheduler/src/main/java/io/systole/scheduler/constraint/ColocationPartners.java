@@ -59,14 +59,14 @@ public final class ColocationPartners {
 
     /// Returns the colocations in which the resource is the dependent, the most important primary first.
     public List<Colocation> thisWith(Resource dependent) {
-        if (!(dependent.parent().isPresent() || dependent instanceof Group))
+        if (dependent.parent().isEmpty() && !(dependent instanceof Group))
             return index.thisWith(dependent);
         return new Collector(Side.DEPENDENT, dependent).collect();
     }
 
     /// Returns the colocations in which the resource is the primary, the most important dependent first.
     public List<Colocation> withThis(Resource primary) {
-        if (!(primary.parent().isPresent() || primary instanceof Group))
+        if (primary.parent().isEmpty() && !(primary instanceof Group))
             return index.withThis(primary);
         return new Collector(Side.PRIMARY, primary).collect();
     }
@@ -170,7 +170,7 @@ public final class ColocationPartners {
             for (Bundle.Replica replica : bundle.replicas())
                 if (replica.container() == subject) return true;
             return bundle.isPromotable()
-                    && bundle.inner().filter(inner -> containsSubject(inner)).isPresent()
+                    && bundle.inner().filter(this::containsSubject).isPresent()
                     && progress.representsBundle(subject);
         }
 

@@ -39,13 +39,13 @@ public final class ConstraintIndex {
         for (var definition : inventory.cib().configuration().constraints())
             definitions.putIfAbsent(definition.id(), definition);
         this.constraints = constraints;
-        for (Ordering ordering : constraints.orderings()) link(ordering);
+        for (Ordering ordering : constraints.orderings()) addOrdering(ordering);
     }
 
-    private void link(Ordering ordering) {
+    private void addOrdering(Ordering ordering) {
         switch (ordering) {
             case Ordering.Pair(var id, var first, var then, var force) -> {
-                if (force == Ordering.Force.MANDATORY) link(id, first.resource(), then.resource());
+                if (force == Ordering.Force.MANDATORY) addMandatory(id, first.resource(), then.resource());
                 else if (force != Ordering.Force.MANDATORY_INVERSE)
                     othersByThen
                             .computeIfAbsent(then.resource(), _ -> new ArrayList<>())
@@ -54,12 +54,12 @@ public final class ConstraintIndex {
             case Ordering.AtLeast atLeast -> {
                 for (var first : atLeast.firsts())
                     for (var then : atLeast.thens())
-                        link(atLeast.constraintId(), first.resource(), then.resource());
+                        addMandatory(atLeast.constraintId(), first.resource(), then.resource());
             }
         }
     }
 
-    private void link(String id, Resource first, Resource then) {
+    private void addMandatory(String id, Resource first, Resource then) {
         mandatoryByThen
                 .computeIfAbsent(then, _ -> new ArrayList<>())
                 .add(new Link(id, first, then));
@@ -170,8 +170,8 @@ public final class ConstraintIndex {
                 .toList();
     }
 
-    /// Returns for each fence device the nodes from which location constraints ban it. In an asymmetric cluster these
-    /// include the nodes that no constraint names.
+    /// Returns for each fence device the nodes from which location constraints ban it, by any negative score. In an
+    /// asymmetric cluster these include the nodes that no constraint names.
     public Map<String, List<NodeName>> fenceDeviceBans(Inventory inventory) {
         var bans = new LinkedHashMap<String, List<NodeName>>();
         for (Resource resource : inventory.all())

@@ -61,28 +61,22 @@ public record Cause(Reason reason, List<Cause> because) {
         var causesBySentence = new LinkedHashMap<String, List<Cause>>();
         var linkSentences =
                 causes.stream().filter(Cause::isLink).map(it -> wording.apply(it.reason)).toList();
-        // Collects the distinct sentences of this level in `causesBySentence`, each with the causes
-        // beneath
-        // it.
         for (Cause cause : withoutMootScores(causes))
-            for (Cause part : cause.onlyRepeatsScore() ? cause.because : List.of(cause)) {
-                List<NodeName> banned = part.nodesWithSameBan(causes);
+            for (Cause shown : cause.onlyRepeatsScore() ? cause.because : List.of(cause)) {
+                List<NodeName> banned = shown.nodesWithSameBan(causes);
                 // One constraint that bans several nodes is explained once, for the first of them.
-                if (part.reason instanceof Reason.Banned ban && banned.size() > 1)
+                if (shown.reason instanceof Reason.Banned ban && banned.size() > 1)
                     causesBySentence.putIfAbsent(
                             ReasonText.banned(ban, NameList.or(banned)),
-                            new ArrayList<>(part.because));
+                            new ArrayList<>(shown.because));
                 else
                     causesBySentence
-                            .computeIfAbsent(wording.apply(part.reason), _ -> new ArrayList<>())
-                            .addAll(part.because);
+                            .computeIfAbsent(wording.apply(shown.reason), _ -> new ArrayList<>())
+                            .addAll(shown.because);
             }
         causesBySentence.forEach((sentence, beneath) -> {
-            boolean isNew =
-                    lines.putIfAbsent(
-                                    sentence,
-                                    new Line(depth, sentence, linkSentences.contains(sentence)))
-                            == null;
+            var line = new Line(depth, sentence, linkSentences.contains(sentence));
+            boolean isNew = lines.putIfAbsent(sentence, line) == null;
             collect(beneath, isNew ? depth + 1 : depth, wording, lines);
         });
     }

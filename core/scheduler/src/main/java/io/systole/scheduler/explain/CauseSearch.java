@@ -122,7 +122,8 @@ final class CauseSearch {
         return found;
     }
 
-    /// Returns the services, fencings and running operations that the resource's change has to wait for.
+    /// Returns what the resource's change has to wait for: a service in a VM, or else fencings and running operations. A
+    /// change that is stuck, or a resource that is not healthy afterwards or is busy itself, gets only the first kind.
     List<Cause> delays(Primitive primitive) {
         Outcome outcome = decided.outcome(primitive);
         var service =
@@ -243,7 +244,8 @@ final class CauseSearch {
     /// Returns the causes beneath a fixed placement. If it prevents an interruption, these come from the earlier planning
     /// round in which that interruption happened. Some holds, such as that of a cancelled migration, need no further cause.
     private List<Cause> causesOfFixedPlacement(FixedPlacement hold) {
-        // A cheaper plan has sent the resource there. It displaces resources of a lower priority.
+        // An alternative plan with fewer outages has sent the resource to this node. The causes are
+        // the resources of a lower priority that it displaces there.
         if (hold instanceof DirectedMove(var winner, var node, DirectedMove.Spares _))
             return situation.runningOn(node).stream()
                     .filter(it -> decided.analysis.displacing(it).contains(winner))
@@ -303,7 +305,9 @@ final class CauseSearch {
     }
 
     /// Collects the causes of an outcome in this order: the resource's own settings and failures, the state of its nodes,
-    /// its placement, its role, its failed migrations, and what its actions depend on.
+    /// its placement, its role, its failed migrations, and what its actions depend on. A *disturbed* resource is stopped or
+    /// demoted by the plan, a *stuck* change can't take place, and a resource that is *left alone* is unmanaged or in
+    /// doubt.
     private List<Cause> findOutcomeCauses(Primitive primitive) {
         Outcome outcome = decided.outcome(primitive);
         var found = new ArrayList<>(own.of(primitive));
@@ -313,6 +317,7 @@ final class CauseSearch {
         // The cause of a blocked migration already includes the failures.
         if (UncertainVmFinder.blockedMigration(situation, primitive).isEmpty())
             found.addAll(own.problems(primitive));
+        // A VM or container may be stopped because a resource inside it has failed.
         if (outcome.disturbed())
             for (Primitive inside : primitive.launched())
                 if (situation.of(inside).failed()) found.addAll(own.failures(inside));
@@ -333,12 +338,12 @@ final class CauseSearch {
             found.addAll(own.failedMigrations(primitive, it -> explainsOutcome(it, outcome)));
         return outcome.change().isEmpty() || (isDecidedByOwnState && !outcome.isStuck())
                 ? found
-                : decisiveFirst(addActionCauses(primitive, outcome, found), outcome);
+                : putDecisiveFirst(addActionCauses(primitive, outcome, found), outcome);
     }
 
     /// Puts the causes that decide an interruption first. The choice of the next node is removed if the resource is active twice,
     /// and a failed migration goes last if another resource is responsible.
-    private static List<Cause> decisiveFirst(List<Cause> causes, Outcome outcome) {
+    private static List<Cause> putDecisiveFirst(List<Cause> causes, Outcome outcome) {
         if (!outcome.disturbed()) return causes;
         if (causes.stream()
                 .anyMatch(it ->
@@ -394,20 +399,24 @@ final class CauseSearch {
                                 && (it.tie() == Reason.Tie.WITH || it.tie() == Reason.Tie.AFTER)))
                     found.add(other);
         }
-        if (outcome.isStuck())
-            assignment.node(primitive).ifPresent(node -> found.addAll(unfit(node)));
-        if (outcome.isStuck() && found.isEmpty())
+        if (outcome.isStuck()) addStuckCauses(primitive, outcome, found);
+        else if (outcome.is(Verb.MOVE)) found.addAll(notLive(primitive));
+        return found;
+    }
+
+    /// Adds why a planned change can't take place: the state of its node, or too few instances of a clone. If nothing else
+    /// explains it, the cause is any unclean or joining node, or at last an ordering of the resource after itself.
+    private void addStuckCauses(Primitive primitive, Outcome outcome, List<Cause> found) {
+        assignment.node(primitive).ifPresent(node -> found.addAll(unfit(node)));
+        if (found.isEmpty())
             for (Node node : decided.inventory.nodes())
                 if (assignment.of(node).unclean() || assignment.of(node).pending())
                     found.addAll(unfit(node));
-        if (outcome.isStuck()) found.addAll(own.tooFewInstances(primitive));
+        found.addAll(own.tooFewInstances(primitive));
         var selfOrdering = ResourceLink.order(primitive, primitive, decided.index);
-        // As a last resort, the resource may be ordered after itself.
-        if (outcome.isStuck() && found.isEmpty() && selfOrdering.isPresent())
+        if (found.isEmpty() && selfOrdering.isPresent())
             found.add(
                     new Reason.WaitsInVain(outcome.name(), outcome.name(), selfOrdering).asLeaf());
-        if (outcome.is(Verb.MOVE) && !outcome.isStuck()) found.addAll(notLive(primitive));
-        return found;
     }
 
     /// Explains why the resource leaves its node and, if it gets no other node, why not.
@@ -433,18 +442,11 @@ final class CauseSearch {
         if (!home.equals(place)) home.ifPresent(nodes::add);
         else if (outcome.change().isEmpty())
             decided.skippedMove(primitive).ifPresent(it -> found.add(it.asLeaf()));
-        if (place.isEmpty()) {
-            // Nodes that get another instance of the clone need no explanation.
-            var free = new ArrayList<>(decided.nodesFor(primitive));
-            if (primitive.top() instanceof Clone clone)
-                for (Primitive other : clone.primitives())
-                    if (other.baseId().equals(primitive.baseId()))
-                        assignment.node(other).ifPresent(free::remove);
-            // For a running anonymous instance it is enough to explain why it loses its own node.
-            boolean needsOtherNode = home.isEmpty() || primitive.isUnique();
-            if (needsOtherNode) nodes.addAll(free.isEmpty() ? decided.nodesFor(primitive) : free);
-        }
-        // The current node comes first, then the nodes with the fewest obstacles.
+        // For a running anonymous instance it is enough to explain why it loses its own node.
+        if (place.isEmpty() && (home.isEmpty() || primitive.isUnique()))
+            nodes.addAll(nodesToExplain(primitive));
+        // The current node comes first, then the nodes with the fewest obstacles. Being unusable
+        // counts as one more.
         nodes.stream()
                 .map(node -> Map.entry(node, against(primitive, node)))
                 .sorted(
@@ -458,6 +460,17 @@ final class CauseSearch {
         if (!found.stream().map(Cause::reason).allMatch(NodeObstacles::isPreference))
             found.removeIf(it -> NodeObstacles.isPreference(it.reason()));
         return found;
+    }
+
+    /// Returns the nodes on which the resource might have run. Those that get another instance of its clone need no
+    /// explanation, unless there are no others.
+    private List<Node> nodesToExplain(Primitive primitive) {
+        var free = new ArrayList<>(decided.nodesFor(primitive));
+        if (primitive.top() instanceof Clone clone)
+            for (Primitive other : clone.primitives())
+                if (other.baseId().equals(primitive.baseId()))
+                    assignment.node(other).ifPresent(free::remove);
+        return free.isEmpty() ? List.copyOf(decided.nodesFor(primitive)) : free;
     }
 
     /// Explains why the resource moves by stop and start instead of migrating. Empty if its node is lost, which says

@@ -29,9 +29,8 @@ final class RoleCauses {
         this.own = new OwnCauses(decided);
     }
 
-    /// Returns the causes of the instance's role. For an unpromoted instance these are what rules out a promotion: a setting, the
-    /// quorum, the state of the node, a failure, a ticket, a colocation or a negative score. If nothing does, another instance had the
-    /// higher score.
+    /// Returns the causes of the instance's role. For an unpromoted instance these are the settings or obstacles that rule
+    /// out a promotion. If there are none, another instance had the higher score.
     List<Cause> of(Primitive instance, Clone clone, Node node) {
         // An unmanaged instance, or one in doubt, keeps whatever role it has.
         if (decided.isLeftAlone(instance)) return own.of(instance);
@@ -50,6 +49,21 @@ final class RoleCauses {
                         .filter(it -> it.node().equals(node.name()))
                         .findFirst();
         if (skipped.isPresent()) return List.of(skipped.get().asLeaf());
+        List<Cause> obstacles = promotionObstacles(instance, clone, node);
+        if (!obstacles.isEmpty()) return obstacles;
+        var rival =
+                clone.primitives().stream()
+                        .filter(it ->
+                                assignment.nextRole(it) == Role.PROMOTED
+                                        && assignment.node(it).isPresent())
+                        .findFirst();
+        return rival.map(it -> List.of(outranked(instance, clone, node, it)))
+                .orElseGet(() -> scoreCauses(instance, node));
+    }
+
+    /// Returns what rules out the promotion: the quorum, the node's state, a failure, a ticket, a colocation or a negative
+    /// score.
+    private List<Cause> promotionObstacles(Primitive instance, Clone clone, Node node) {
         var found = new ArrayList<>(own.quorum());
         found.addAll(search.unfit(node));
         found.addAll(own.problems(instance));
@@ -75,17 +89,10 @@ final class RoleCauses {
                     && assignment.nextRole(clone) != Role.PROMOTED)
                 for (Node other : decided.nodesFor(instance)) found.addAll(search.unfit(other));
         }
-        if (!found.isEmpty()) return found;
-        var rival =
-                clone.primitives().stream()
-                        .filter(it ->
-                                assignment.nextRole(it) == Role.PROMOTED
-                                        && assignment.node(it).isPresent())
-                        .findFirst();
-        return rival.map(it -> List.of(outranked(instance, clone, node, it)))
-                .orElseGet(() -> scoreCauses(instance, node));
+        return found;
     }
 
+    /// Whether the reason is a negative score for the promotion, or a promotion score that the agent has not set.
     private static boolean speaksAgainst(Reason reason) {
         return reason instanceof Reason.PromotionScore it
                 ? it.score().map(Score::isNegative).orElse(true)
@@ -99,11 +106,11 @@ final class RoleCauses {
         var why = new ArrayList<>(search.kept(rival));
         why.addAll(scoreCauses(rival, other));
         why.addAll(scoreCauses(instance, node));
-        var wanted = ScorePart.positiveConstraints(assignment.scores(clone), other);
-        if (!wanted.isEmpty())
+        var favouringRival = ScorePart.positiveConstraints(assignment.scores(clone), other);
+        if (!favouringRival.isEmpty())
             why.add(
-                    new Reason.Stays(clone.baseId(), other.name(), wanted, /* hasChoice= */ true)
-                            .causedBy(new LocationOrigins(decided).of(wanted, other)));
+                    new Reason.Stays(clone.baseId(), other.name(), favouringRival, /* hasChoice= */ true)
+                            .causedBy(new LocationOrigins(decided).of(favouringRival, other)));
         String name = clone.configuredId();
         int most = clone.copies().promotedMax();
         Score best = finalScore(rival);
@@ -112,7 +119,8 @@ final class RoleCauses {
                 .causedBy(why);
     }
 
-    /// Returns the agent's promotion scores and the locations for the promoted role.
+    /// Returns the agent's promotion scores and the locations for the promoted role. In a cloned group the scores of all
+    /// members count. If no score is set, the instance's missing score is the cause.
     private List<Cause> scoreCauses(Primitive instance, Node node) {
         var found = new ArrayList<Cause>();
         Resource whole = instance.parent().orElse(null) instanceof Group group ? group : instance;

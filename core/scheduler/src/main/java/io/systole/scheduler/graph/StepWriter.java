@@ -37,8 +37,8 @@ final class StepWriter {
     Step write(PlannedAction action, boolean followsArrival) {
         Kind kind = kindOf(action);
         // Pseudo-steps have no node, except the fencing of a guest node.
-        boolean namesNode = kind != Kind.PSEUDO || action.is(Task.FENCE);
-        Optional<Node> node = namesNode ? action.node() : Optional.empty();
+        boolean showsNode = kind != Kind.PSEUDO || action.is(Task.FENCE);
+        Optional<Node> node = showsNode ? action.node() : Optional.empty();
         return new Step(
                 action.id(),
                 kind,
@@ -53,8 +53,8 @@ final class StepWriter {
                         : Optional.empty(),
                 shutdownLock(action),
                 kind == Kind.PSEUDO ? Optional.empty() : action.primitive().map(this::resourceName),
-                attributes.of(action, namesNode),
-                namesNode ? downedNodes(action, followsArrival) : List.of(),
+                attributes.of(action, showsNode),
+                showsNode ? downedNodes(action, followsArrival) : List.of(),
                 action.is(Task.MAINTENANCE_NODES) ? maintenanceChanges() : new LinkedHashMap<>());
     }
 
@@ -86,7 +86,8 @@ final class StepWriter {
     }
 
     /// Returns the operation key as the executor knows it: `NAME_TASK_INTERVAL`, with the resource's name in the histories.
-    /// Notifications and the monitor after a migration have keys of a special form.
+    /// That is the action's own key unless the name differs from the resource's id. Notifications and the monitor after a
+    /// migration have keys of a special form, and a cancellation has the key of the operation that it cancels.
     private String executorKey(PlannedAction action) {
         var history = historyId(action);
         if (history.isEmpty()) return action.key();

@@ -35,8 +35,9 @@ record DeadlockResolver(
         return found.withFixedPlacements(resolver.resolve(review.analysis()));
     }
 
-    /// Directs each resource that cannot move as planned to a temporary target, or holds it. If several resources wait for one
-    /// another, doing so for one of them is enough.
+    /// Returns the placements that resolve the deadlocks. In a `Loop` the members wait for one another, so it is enough to
+    /// move or hold one. The members of an `Impossible` wait for an action that will not happen, so all are held. Arrival
+    /// conflicts are examined only if no deadlock has led to a placement.
     private List<FixedPlacement> resolve(ImpactAnalysis analysis) {
         var wanted = new ArrayList<FixedPlacement>();
         for (Deadlock deadlock : DeadlockDetector.of(analysis.plan())) {
@@ -44,7 +45,7 @@ record DeadlockResolver(
                 case Deadlock.Loop(var members) -> moveOrHold(members).ifPresent(wanted::add);
                 case Deadlock.Impossible(var members) -> {
                     for (Primitive member : members)
-                        if (isFree(member) && mayStay(member))
+                        if (canBeFixed(member) && mayStay(member))
                             wanted.add(running.hold(member, HoldReason.Plain.BLOCKED_MOVE));
                 }
                 // Only ArrivalConflicts finds these; they are handled below.
@@ -52,19 +53,19 @@ record DeadlockResolver(
             }
         }
         if (!wanted.isEmpty()) return wanted;
-        var moving = new HashSet<Primitive>();
+        var redirected = new HashSet<Primitive>();
         for (var conflict : new ArrivalConflicts(analysis).find()) {
             // If a resident has just got another placement, the next round shows whether the
             // conflict remains.
-            if (conflict.residents().stream().anyMatch(moving::contains)) continue;
+            if (conflict.residents().stream().anyMatch(redirected::contains)) continue;
             moveOrHold(List.of(conflict.arriving())).ifPresent(wanted::add);
-            moving.add(conflict.arriving());
+            redirected.add(conflict.arriving());
         }
         return wanted;
     }
 
     /// Whether the resource can be held, and has no fixed placement yet.
-    private boolean isFree(Primitive resource) {
+    private boolean canBeFixed(Primitive resource) {
         return running.canBeHeld(resource) && holds.of(resource).isEmpty();
     }
 
@@ -76,9 +77,9 @@ record DeadlockResolver(
 
     /// Directs the first member that has a temporary target there. If none has one, holds one member.
     private Optional<? extends FixedPlacement> moveOrHold(List<Primitive> members) {
-        var free = members.stream().filter(this::isFree).toList();
-        // An earlier round's directed move has not resolved the deadlock, so hold a directed
-        // resource instead.
+        var free = members.stream().filter(this::canBeFixed).toList();
+        // No member can get a new fixed placement. If an earlier round has directed one elsewhere,
+        // that has not resolved the deadlock, so this member is held instead.
         if (free.isEmpty())
             return holdOne(
                     members.stream().filter(holds::isDirected).filter(running::canBeHeld).toList());

@@ -74,6 +74,7 @@ final class NeededResources {
 
     /// Examines every primitive, and holds what it needs. A newly held resource stays, too, so it is examined again.
     private List<Hold> findHolds() {
+        // There is nothing to hold if the plan interrupts and demotes nothing.
         if (actions.keySet().stream().noneMatch(it -> goesDown(it, /* fromPromoted= */ true)))
             return List.of();
         for (Resource resource : situation.inventory().all())
@@ -84,7 +85,7 @@ final class NeededResources {
             for (Node node : nodes)
                 for (Need need : needs.of(dependant))
                     if (!need.whenPromoted() || staysPromoted(dependant))
-                        for (Primitive lost : lostOn(node, need)) hold(lost, dependant, node);
+                        for (Primitive endangered : partsGoingDown(node, need)) hold(endangered, dependant, node);
             if (isPlanned(dependant, Task.MIGRATE_FROM)) {
                 holdInstancesElsewhere(dependant);
                 // An ordering with a minimum also applies on the migration's target.
@@ -92,8 +93,8 @@ final class NeededResources {
             }
             for (Node node : nodes)
                 for (var minimum : needs.minimumOrderingsOf(dependant))
-                    for (Resource lost : toHoldForMinimum(minimum))
-                        lost.forEachPrimitive(part -> hold(part, dependant, node));
+                    for (Resource endangered : toHoldForMinimum(minimum))
+                        endangered.forEachPrimitive(part -> hold(part, dependant, node));
         }
         return List.copyOf(newHolds.values());
     }
@@ -104,9 +105,9 @@ final class NeededResources {
         Node source = situation.currentNode(dependant).orElseThrow();
         for (Need need : needs.of(dependant))
             if (need.resource() instanceof Clone && !need.whenPromoted())
-                for (Primitive lost : lostOn(source, need))
-                    if (!situation.of(lost).active().contains(source))
-                        hold(lost, dependant, review.assignment().node(dependant).orElse(source));
+                for (Primitive endangered : partsGoingDown(source, need))
+                    if (!situation.of(endangered).active().contains(source))
+                        hold(endangered, dependant, review.assignment().node(dependant).orElse(source));
     }
 
     /// Returns the nodes on which the resource runs or may run, except those on which the plan stops it.
@@ -126,8 +127,8 @@ final class NeededResources {
                 && (newHolds.containsKey(dependant) || !isPlanned(dependant, Task.DEMOTE));
     }
 
-    /// The parts of the needed resource that serve this node and would go down.
-    private List<Primitive> lostOn(Node node, Need need) {
+    /// Returns the primitives of the needed resource that serve this node and would go down.
+    private List<Primitive> partsGoingDown(Node node, Need need) {
         var up = partsUp(need.resource(), need.promoted()).stream();
         Stream<Primitive> used =
                 switch (need.kind()) {
@@ -162,11 +163,12 @@ final class NeededResources {
     private Stream<Primitive> inUse(List<Primitive> instances, Node node, Need need) {
         var used = serving.among(instances, List.of(node));
         if (used.isLocal()) return used.instances().stream();
-        boolean noneLasts = instances.stream().allMatch(it -> goesDown(it, need.promoted()));
+        if (!instances.stream().allMatch(it -> goesDown(it, need.promoted())))
+            return Stream.empty();
         return instances.reversed().stream()
                 .filter(review.running()::isHealthy)
-                .sorted(comparing(this::isOnLeavingNode))
-                .limit(noneLasts ? 1 : 0);
+                .sorted(comparing(this::isOnNodeShuttingDown))
+                .limit(1);
     }
 
     /// Returns the resources to hold so that the ordering's minimum stays up. Returns none if more than the minimum run after the
@@ -193,7 +195,7 @@ final class NeededResources {
                         .count();
         return lacking <= 0 || moving > lacking
                 ? List.of()
-                : leaving.stream().sorted(comparing(this::isOnLeavingNode)).limit(lacking).toList();
+                : leaving.stream().sorted(comparing(this::isOnNodeShuttingDown)).limit(lacking).toList();
     }
 
     /// Whether the resource is a group that is only partly up, and so does not count for a minimum.
@@ -202,7 +204,7 @@ final class NeededResources {
     }
 
     /// Whether the resource runs on a node that shuts down, where a hold does not last.
-    private boolean isOnLeavingNode(Resource resource) {
+    private boolean isOnNodeShuttingDown(Resource resource) {
         return situation.of(resource).active().stream()
                 .anyMatch(node -> situation.of(node).shuttingDown());
     }
@@ -244,7 +246,7 @@ final class NeededResources {
         Node node = review.running().node(resource);
         return needs.of(resource).stream()
                 .filter(need -> need.kind() == Need.Kind.ORDERING)
-                .flatMap(need -> lostOn(node, need).stream())
+                .flatMap(need -> partsGoingDown(node, need).stream())
                 .anyMatch(it ->
                         situation.of(it).active().contains(node) && mustStopForRecovery(it, seen));
     }

@@ -53,6 +53,7 @@ final class BundleBuilder {
                                         /* promotable= */ false),
                                 layout.perHost()));
         new Expansion(bundle, layout).expand();
+        // The bundle's own guest nodes count as existing when the bundle was created.
         bundle.setNodesAtCreation(inventoryBuilder.nodes().size());
         return Optional.of(bundle);
     }
@@ -74,8 +75,8 @@ final class BundleBuilder {
                             .flatMap(it -> builder.clone(parts.innerClone(it), bundle));
         }
 
-        /// Creates one replica per instance. An agent without support for unique instances gets only one instance per
-        /// node.
+        /// Creates one replica for each instance of the inner clone; without one, as many as the layout says. The clone has
+        /// fewer instances than that if its agent supports no unique instances, and so gets at most one for each node.
         void expand() {
             int replicas = inner.map(clone -> clone.children().size()).orElse(layout.replicas());
             for (int replica = 0; replica < replicas; replica++) bundle.add(replica(replica));
@@ -157,6 +158,7 @@ final class BundleBuilder {
                                                     name,
                                                     Node.Kind.REMOTE,
                                                     Score.MINUS_INFINITY));
+            // Initial scores depend on whether a resource was created before or after this.
             node.markAsBundleNode(inventoryBuilder.resources().nextIndex());
             return node;
         }

@@ -48,7 +48,8 @@ final class CloneBuilder {
         boolean unique = asksForUnique && !forcedAnonymous;
         var copies = copies(definition.id(), meta, promotable, unique, forcedAnonymous);
         var options = builder.options(definition, parent, meta, unique, promotable);
-        // The instances inherit these two values. As in Pacemaker, their default stickiness is 1.
+        // The instances inherit these two values, as in Pacemaker: a default stickiness of 1, and
+        // the uniqueness that was asked for. `addInstance` corrects it if it was overruled.
         meta.putIfAbsent("resource-stickiness", "1");
         meta.put("globally-unique", Boolean.toString(asksForUnique));
 
@@ -72,8 +73,9 @@ final class CloneBuilder {
     /// Adds the next instance. Instances beyond `clone-max` count as removed, and exist only to hold what a history
     /// reports.
     ///
-    /// If the clone is forced to be anonymous, only the earlier instances are marked anonymous, as in Pacemaker. So in the
-    /// last instance of a cloned group, the members whose agents support unique instances still count as unique.
+    /// If the clone is forced to be anonymous, the instances that exist already are marked anonymous, but not the new one.
+    /// This copies an oddity of Pacemaker on purpose: in the last instance of a cloned group, the members whose agents
+    /// support unique instances still count as unique.
     Resource addInstance(Clone clone) {
         if (clone.isForcedAnonymous())
             for (Resource earlier : clone.children())
@@ -98,7 +100,8 @@ final class CloneBuilder {
     }
 
     /// Reads how many instances the clone has, in total, per node and promoted. By default there is one for each node.
-    /// Anonymous instances can't be told apart on a node, so each node gets at most one.
+    /// Anonymous instances can't be told apart on a node, so each node gets at most one. As in Pacemaker, a clone that is
+    /// forced to be anonymous also has no more instances than there are nodes.
     private Clone.Copies copies(
             String id,
             Map<String, String> meta,
@@ -108,6 +111,7 @@ final class CloneBuilder {
         int nodes = Math.max(inventoryBuilder.nodes().size(), 1);
         int asked = number(meta, nodes, "clone-max");
         int max = Math.min(asked, CloneDefinition.MAX_INSTANCES);
+        // Lets the plan warn if fewer instances are created than were requested.
         inventoryBuilder.noteCopies(id, asked, max);
         int perNode = number(meta, 1, "clone-node-max");
         if (!unique && perNode > 1) perNode = 1;

@@ -101,7 +101,8 @@ final class EvidenceRules {
         this.transfer = TransferMode.of(inventory.parameters(resource, Optional.of(source.node())));
     }
 
-    /// Returns the conclusion of the first rule that applies; empty if the probe results can be trusted.
+    /// Returns the conclusion of the first rule that applies; empty if the probe results can be trusted. They can after a
+    /// successful arrival, and for the connection to a remote node, which has no guest to copy.
     Optional<MigrationConclusion> conclusion() {
         if (resource.isConnection() || target.report().hasArrived()) return Optional.empty();
         return unseen().or(this::arrivalDue)
@@ -171,16 +172,16 @@ final class EvidenceRules {
     private Optional<MigrationConclusion> stillCopying() {
         boolean wasKilled = attempt.isDeparture() && attempt.hasFailed() && !attempt.isAnswered();
         if (!wasKilled || !source.mayHaveGuest() || !target.mayHaveGuest()) return Optional.empty();
-        long answered = Math.min(source.report().answeredAt(), target.report().answeredAt());
-        long age = answered - attempt.entry().end();
-        if (!transfer.outlivesAgent() && age >= MAX_SETTLING_TIME.toSeconds())
+        long answeredAt = Math.min(source.report().answeredAt(), target.report().answeredAt());
+        long secondsAfterKill = answeredAt - attempt.entry().end();
+        if (!transfer.outlivesAgent() && secondsAfterKill >= MAX_SETTLING_TIME.toSeconds())
             return Optional.empty();
-        long pause = Math.clamp(age / 10, SHORTEST_PAUSE_SECONDS, LONGEST_PAUSE_SECONDS);
-        boolean isDue = inventory.now().getEpochSecond() - pause >= answered;
-        // Asks for a new plan when the pause ends, unless the answer's time is implausibly far
-        // ahead.
-        if (!isDue && answered <= inventory.now().plus(Duration.ofDays(1)).getEpochSecond())
-            inventory.changes().at(Instant.ofEpochSecond(answered + pause));
+        long pause =
+                Math.clamp(secondsAfterKill / 10, SHORTEST_PAUSE_SECONDS, LONGEST_PAUSE_SECONDS);
+        boolean isDue = inventory.now().getEpochSecond() - pause >= answeredAt;
+        // Ask for a new plan when the pause ends, unless the answer is dated implausibly far ahead.
+        if (!isDue && answeredAt <= inventory.now().plus(Duration.ofDays(1)).getEpochSecond())
+            inventory.changes().at(Instant.ofEpochSecond(answeredAt + pause));
         return conclude(
                 /* atSource= */ HERE,
                 /* atTarget= */ NOT_HERE,
@@ -227,8 +228,8 @@ final class EvidenceRules {
     }
 
     /// Whether to wait for `systoled` to report libvirt's error. The report comes only after the failure is recorded, so the
-    /// probes may finish first.
-    /// Also asks for a new plan at the end of the wait.
+    /// probes may finish first. While it waits, this method asks for a new plan at the end of the wait. The age of the
+    /// failure is negative if the source's clock is ahead.
     private boolean awaitsReport() {
         long age = inventory.now().getEpochSecond() - attempt.entry().end();
         boolean awaits =

@@ -41,7 +41,7 @@ final class NodeReport {
                                 .flatMap(route -> status.departure(subject.name(), route));
     }
 
-    /// Whether another start or migration has begun there since, so that the attempt no longer matters.
+    /// Whether another start or migration has begun on the node since, so that the attempt no longer matters.
     boolean isSettled() {
         return entries.stream()
                 .anyMatch(it -> isStartOrMigration(it) && isLater(it) && !isArrival(it));
@@ -81,7 +81,7 @@ final class NodeReport {
         return false;
     }
 
-    /// Whether any operation has completed there since, so that the state needn't be concluded from the migration.
+    /// Whether any operation has completed on the node since, so that the state needn't be concluded from the migration.
     boolean hasNewerResult() {
         return entries.stream()
                 .anyMatch(it ->

@@ -25,7 +25,7 @@ import java.util.Map;
 public final class Notifications {
     /// The priority of steps that the controller begins even in an aborted transition. With it, instances are still
     /// notified of an operation that has already happened.
-    private static final int INFINITY = 1_000_000;
+    private static final int PRIORITY_DESPITE_ABORT = 1_000_000;
 
     private static final List<TaskName> TASKS = List.of(Task.START, Task.STOP);
     private static final List<TaskName> ROLE_TASKS =
@@ -79,7 +79,7 @@ public final class Notifications {
         Action postConfirmed =
                 milestone(draft, clone, NotificationPhase.POST_CONFIRMED, task, done);
         for (Action action : List.of(post, postConfirmed)) {
-            action.setPriority(INFINITY);
+            action.setPriority(PRIORITY_DESPITE_ABORT);
             action.setRunnable(done.isRunnable());
         }
         draft.relate(done, post, OrderFlag.PULLS_THEN);
@@ -135,7 +135,7 @@ public final class Notifications {
                         Task.FENCE,
                         fence);
         for (Action point : List.of(post, confirmed)) {
-            point.setPriority(INFINITY);
+            point.setPriority(PRIORITY_DESPITE_ABORT);
             point.setRunnable(fence.isRunnable());
         }
         draft.relate(fence, post, OrderFlag.PULLS_THEN);

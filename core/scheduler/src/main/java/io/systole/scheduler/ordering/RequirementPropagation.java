@@ -102,50 +102,52 @@ final class RequirementPropagation {
         }
         boolean thenChanged = false;
         var before = then.before();
-        for (int i = before.size() - 1; i >= 0; i--) {
-            Relation relation = before.get(i);
-            if (relation.isDisabled()) continue;
-            Action first = relation.other();
-            var nodeOfFirst = nodeOf(first);
-            var nodeOfThen = nodeOf(then);
-            boolean onDifferentNodes =
-                    relation.has(OrderFlag.SAME_NODE)
-                            && nodeOfFirst.isPresent()
-                            && nodeOfThen.isPresent()
-                            && nodeOfFirst.get() != nodeOfThen.get();
-            if (onDifferentNodes) {
-                relation.disable();
-                continue;
-            }
-            boolean firstChanged = relation.has(OrderFlag.CANCELS_FIRST) && cancel(first, then);
-            Action completed = completionOf(first, then);
-            // An order after a collective's start or stop is moved to the completion of that task.
-            if (completed != first) {
-                if (draft.relate(completed, then, relation.flags())) {
-                    thenChanged = true;
-                    relation.disable();
-                }
-            } else {
-                var change = rules.apply(relation, first, then, nodeOfFirst, nodeOfThen);
-                thenChanged |= change.then();
-                firstChanged |= change.first();
-            }
-            if (firstChanged) {
-                updateAfter(first);
-                update(first);
-            }
-        }
+        for (int i = before.size() - 1; i >= 0; i--)
+            thenChanged |= applyRelation(before.get(i), then);
         // The recount has toggled `runnable`, so only the net result counts as a change.
         if (then.minimumRunnable() > 0) thenChanged = original.differsFrom(then);
         if (!thenChanged) return;
-        // Colocation partners of a primitive are updated before its dependants, whereas a group,
-        // clone or bundle has its dependants updated first.
+        // An action that can no longer run blocks colocated resources. For a primitive that happens
+        // before the later actions are updated, and for a group, clone or bundle afterwards.
         boolean becameUnrunnable = original.runnable() && !then.isRunnable();
         boolean ofCollective = then.resource().orElse(null) instanceof Collective;
         if (becameUnrunnable && !ofCollective) blocking.spread(then, this);
         update(then);
         updateAfter(then);
         if (becameUnrunnable && ofCollective) blocking.spread(then, this);
+    }
+
+    /// Applies one relation, and updates its earlier action if that has changed. Returns whether `then` has changed.
+    private boolean applyRelation(Relation relation, Action then) {
+        if (relation.isDisabled()) return false;
+        Action first = relation.other();
+        var nodeOfFirst = nodeOf(first);
+        var nodeOfThen = nodeOf(then);
+        boolean onDifferentNodes =
+                nodeOfFirst.isPresent()
+                        && nodeOfThen.isPresent()
+                        && nodeOfFirst.get() != nodeOfThen.get();
+        if (relation.has(OrderFlag.SAME_NODE) && onDifferentNodes) {
+            relation.disable();
+            return false;
+        }
+        boolean firstChanged = relation.has(OrderFlag.CANCELS_FIRST) && cancel(first, then);
+        boolean thenChanged;
+        Action completed = completionOf(first, then);
+        // An order after a collective's start or stop is moved to the completion of that task.
+        if (completed != first) {
+            thenChanged = draft.relate(completed, then, relation.flags());
+            if (thenChanged) relation.disable();
+        } else {
+            var change = rules.apply(relation, first, then, nodeOfFirst, nodeOfThen);
+            thenChanged = change.then();
+            firstChanged |= change.first();
+        }
+        if (firstChanged) {
+            updateAfter(first);
+            update(first);
+        }
+        return thenChanged;
     }
 
     /// Updates all actions that are ordered directly after this one.
@@ -184,12 +186,13 @@ final class RequirementPropagation {
         if (!(firstResource instanceof Collective) || first.isRecurring()) return first;
 
         TaskName task = first.task().completion();
-        boolean complete =
+        boolean hasCompletion =
                 switch (task) {
                     case Task.RUNNING, Task.STOPPED, Task.PROMOTED, Task.DEMOTED -> true;
                     default -> false;
                 };
-        if (!complete || first.key().contains("_notify_")) return first;
+        boolean isNotification = first.key().contains("_notify_");
+        if (!hasCompletion || isNotification) return first;
         boolean notifies =
                 firstResource.options().notifies()
                         && (firstResource instanceof Clone

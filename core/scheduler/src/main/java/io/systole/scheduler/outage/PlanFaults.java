@@ -79,6 +79,7 @@ public record PlanFaults(
                 .count();
     }
 
+    /// Counts the nodes whose capacity is exceeded. The default placement strategy ignores capacity.
     private static long overfilled(ImpactAnalysis analysis) {
         if (analysis.situation().inventory().options().placement() == PlacementStrategy.DEFAULT)
             return 0;

@@ -55,7 +55,7 @@ public final class RestartsAfterBoot {
         boolean hasChanged = false;
         for (Resource resource : situation.inventory().all()) {
             if (!(resource instanceof Primitive dependant)) continue;
-            if (!situation.of(dependant).isActive() && isProbed(dependant)) probeFirst(dependant);
+            if (!situation.of(dependant).isActive() && isProbed(dependant)) orderProbesBeforeBoots(dependant);
             if (!mayRestart(dependant)) continue;
             List<Action> boots = boots(dependant);
             if (boots.isEmpty()
@@ -71,7 +71,7 @@ public final class RestartsAfterBoot {
     /// Orders the probes of a dependant that seems to be down before the boots. A probe that finds the dependant running
     /// ends the transition, so that the next plan can stop the dependant before the boot. `YIELDS` drops an order that
     /// would close a cycle.
-    private void probeFirst(Primitive dependant) {
+    private void orderProbesBeforeBoots(Primitive dependant) {
         for (Action boot : boots(dependant))
             if (!(boot.primitive().orElseThrow().top() instanceof Clone))
                 for (Action probe : draft.actionsOf(dependant))

@@ -75,15 +75,14 @@ final class InitialScores {
 
     /// Adds the entry for the guest node inside a bundle's container, if Pacemaker would have one.
     ///
-    /// - A resource that was read after the bundle had created the node has an entry only in an asymmetric cluster. It is a
-    ///   ban.
+    /// - A resource that was read after the bundle had created the node has an entry only in an asymmetric cluster, where
+    ///   only the connections to guest nodes get entries at all. The entry is a ban.
     /// - A resource that was read before has an entry only if the CIB lists the node. That is a ban too, except that the
     ///   parts of the same bundle get the node's own score, and the bundle itself gets no entry.
     private void enterBundleNode(NodeScores table, Node node, Resource resource) {
         boolean isReadAfterNode = resource.index() >= node.bundleNodeSince();
         boolean isEntered =
                 isReadAfterNode
-                        // In an asymmetric cluster connections have entries for all nodes.
                         ? !inventory.options().symmetric()
                         : configuredNodes.contains(node.name().value());
         if (!isEntered) return;

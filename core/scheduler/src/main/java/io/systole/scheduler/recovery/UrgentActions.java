@@ -51,7 +51,8 @@ public final class UrgentActions {
                         new UrgentWork.Shutdown(action.node().orElseThrow().name().value()));
     }
 
-    /// Adds the recoveries, including those that are left out only until a half-done migration has ended.
+    /// Adds the recoveries that can begin in this transition. While a half-done migration is being finished, the recoveries
+    /// of failed resources count even if they can't, because they may be left out only until that migration has ended.
     private void addRecoveries(ActionPlan possible) {
         Set<PlannedAction> recoveries = Recoveries.find(paths, situation);
         // `find` leaves out a failed clone instance while another instance is up. Its recovery is
@@ -62,20 +63,19 @@ public final class UrgentActions {
         if (recoveries.isEmpty()) return;
         var chosen = new HashSet<>(possible.chosen());
         boolean isAnyMigrationHalfDone =
-                possible.chosen().stream()
-                        .anyMatch(it ->
-                                it.is(Task.MIGRATE_FROM)
-                                        && situation
-                                                .of(it.primitive().orElseThrow())
-                                                .migration()
-                                                .route()
-                                                .isPresent());
+                possible.chosen().stream().anyMatch(this::continuesMigration);
         for (PlannedAction action : recoveries) {
             Primitive resource = action.primitive().orElseThrow();
             if (chosen.contains(action)
                     || (isAnyMigrationHalfDone && situation.of(resource).failed()))
                 works.put(action, new UrgentWork.Recovery(resource.baseId()));
         }
+    }
+
+    /// Whether the action is the arrival of a migration that an earlier transition has begun.
+    private boolean continuesMigration(PlannedAction action) {
+        return action.is(Task.MIGRATE_FROM)
+                && situation.of(action.primitive().orElseThrow()).migration().route().isPresent();
     }
 
     /// Returns the work if the monitor repeats a failed one, or is a probe that searches for a VM in doubt.
@@ -106,7 +106,7 @@ public final class UrgentActions {
                 .filter(it ->
                         !except.contains(it.getKey()) && !ofSpareInstances.contains(it.getKey()))
                 .map(Map.Entry::getValue)
-                .min(Comparator.comparing(it -> it instanceof UrgentWork.Shutdown));
+                .min(Comparator.comparingInt(it -> it instanceof UrgentWork.Shutdown ? 1 : 0));
     }
 
     /// Whether this plan has all the urgent work of another.

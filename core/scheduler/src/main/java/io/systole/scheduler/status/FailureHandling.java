@@ -45,13 +45,13 @@ final class FailureHandling {
     void handle(Primitive resource, NodeConditionBuilder node, OnFail found, long failedAt) {
         var activity = builder.of(resource);
         boolean active = activity.role.above(Role.STOPPED);
-        if (activity.role != Role.UNKNOWN) noteKnown(resource, node.node);
+        if (activity.role != Role.UNKNOWN) recordStateKnown(resource, node.node);
         if (active && !node.online && !node.maintenance && activity.managed)
             fenceLost(resource, activity, node);
 
         // The fencing of an unclean node recovers its resources, so `on-fail` does not apply there.
         OnFail strategy = node.unclean ? OnFail.IGNORE : found;
-        apply(strategy, resource, activity, node, active, failedAt);
+        applyOnFail(strategy, resource, activity, node, active, failedAt);
         // After its connection has failed, a remote node is fenced even if the connection can be
         // reopened. Marking the node as seen keeps the fencing from being revoked; see `fenceLost`.
         if (activity.failed && resource.isConnection()) {
@@ -61,6 +61,7 @@ final class FailureHandling {
                     .ifPresent(it -> it.seen = true);
         }
         if (active) {
+            // A failure is recorded as such even on an unclean node, where `on-fail` is ignored.
             recorder.add(resource, node, /* failed= */ found != OnFail.IGNORE);
             switch (strategy) {
                 case IGNORE -> {}
@@ -73,6 +74,7 @@ final class FailureHandling {
             // it is free to take another node's history, and must forget this id.
             resolver.forget(resource);
         } else {
+            // The resource does not run here, so the stops requested on this node are withdrawn.
             builder.recoveryNeeds.add(new RecoveryNeed.StopsNotNeeded(resource, node.node));
         }
         // A stop on the source of a half-finished migration does not stop the resource on the
@@ -85,7 +87,7 @@ final class FailureHandling {
 
     /// Records that the resource's state on the node is known, so that it needs no probe there. For an anonymous clone
     /// instance this also holds for its group and its clone.
-    private void noteKnown(Primitive resource, Node node) {
+    private void recordStateKnown(Primitive resource, Node node) {
         builder.of(resource).knownOn.add(node);
         Resource at = resource;
         for (Optional<Collective> parent = at.parent();
@@ -122,7 +124,7 @@ final class FailureHandling {
         }
     }
 
-    private void apply(
+    private void applyOnFail(
             OnFail strategy,
             Primitive resource,
             ActivityBuilder activity,

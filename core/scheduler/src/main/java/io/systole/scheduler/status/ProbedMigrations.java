@@ -106,7 +106,8 @@ final class ProbedMigrations {
         return isEnabled && applies.computeIfAbsent(resource, this::isLeftToPolicy);
     }
 
-    /// Whether no `on-fail` overrides the policy. A departure that found the resource already gone is no failure here.
+    /// Whether the resource is no fence device, and no `on-fail` overrides the policy. `on-fail` matters only once a
+    /// migration has failed; a departure that found the resource already gone does not count as failed.
     private boolean isLeftToPolicy(Primitive resource) {
         if (resource.isFenceDevice()) return false;
         boolean hasNeverFailed =
@@ -115,11 +116,11 @@ final class ProbedMigrations {
                         && status.migrations(resource.id()).stream()
                                 .noneMatch(it -> it.hasFailed() && !it.foundNothingToMigrate());
         return hasNeverFailed
-                || (isLeftToPolicy(resource, Task.MIGRATE_TO)
-                        && isLeftToPolicy(resource, Task.MIGRATE_FROM));
+                || (leavesFailureToPolicy(resource, Task.MIGRATE_TO)
+                        && leavesFailureToPolicy(resource, Task.MIGRATE_FROM));
     }
 
-    private boolean isLeftToPolicy(Primitive resource, TaskName task) {
+    private boolean leavesFailureToPolicy(Primitive resource, TaskName task) {
         var options =
                 OperationOptions.of(
                         builder.inventoryBuilder, resource, task, Interval.ONCE, Optional.empty());
@@ -175,7 +176,8 @@ final class ProbedMigrations {
                 && entry.exitCode() == ExitCode.OK;
     }
 
-    /// Corrects the state that was derived from the node's history.
+    /// Corrects the role that was derived from the node's history, by the conclusion about the resource's place: it runs
+    /// `HERE`, it is `NOT_HERE`, or the node has only a `LEFTOVER` to stop.
     ///
     /// @param onFail the `on-fail` reaction that the failures in this history call for
     /// @return the reaction to the failures that still count
@@ -187,14 +189,14 @@ final class ProbedMigrations {
         if (place.isEmpty()) {
             // With on-fail=ignore a failed stop counts as done. A further stop would fail again,
             // and so on forever.
-            boolean isIgnored =
+            boolean isIgnoredStopFailure =
                     activity.failureIgnored
                             && onFail == OnFail.IGNORE
                             && activity.role == Role.STOPPED;
-            if (isIgnored || onFail == OnFail.BLOCK || !isOnlyFailedProbe(resource, node.node))
+            if (isIgnoredStopFailure || onFail == OnFail.BLOCK || !isOnlyFailedProbe(resource, node.node))
                 return onFail;
-            // The resource runs elsewhere. It gets a stop here, but is not restarted for being
-            // active twice.
+            // Only a failed probe suggests that it runs here, and it is known to run elsewhere. It
+            // gets a stop here, but is not restarted for being active twice.
             failedProbes.computeIfAbsent(resource, _ -> new ArrayList<>()).add(node.node);
             return markAsStopped(activity, onFail);
         }

@@ -77,16 +77,21 @@ final class StatusInterpreter {
             builder.currentNode(container)
                     .ifPresent(node -> requests.stop(container, builder.of(node)));
         }
+        concludeFromAllHistories();
+    }
+
+    /// Runs the steps that need all histories. Each may use the results of the steps before it.
+    private void concludeFromAllHistories() {
         for (Node node : inventoryBuilder.nodes()) remoteNodes.settle(node);
         // The host facts depend on which nodes are lost.
         builder.facts.read();
         for (Resource resource : inventoryBuilder.topLevel())
             resource.forEachPrimitive(it -> builder.of(it).migrations = states.of(it));
-        // The next three steps need all other results. They recover resources that were not found
-        // with their changed parameters, count the failed monitors that a lost node can't repeat,
-        // and leave alone the guest nodes whose VM is in doubt.
+        // Recover the resources that were not found with their changed parameters.
         histories.recoverMissed();
+        // A lost node can't repeat its failed monitors, so they count now.
         histories.confirmFailuresOnUncleanNodes();
+        // Leave alone the guest nodes whose VM is in doubt.
         guests.settle();
         for (Resource resource : inventoryBuilder.topLevel())
             resource.forEachPrimitive(it -> {
@@ -188,19 +193,20 @@ final class StatusInterpreter {
             if (found.isEmpty()) continue;
             var node = builder.of(found.get());
             if (node.historyRead) continue;
-            boolean regardless =
+            boolean readsWithoutWaiting =
                     isLastPass
                             && (inventoryBuilder.options().fencingEnabled()
                                     || guests.isAlive(node.node));
-            if (!regardless && mustWait(node)) continue;
+            if (!readsWithoutWaiting && mustWait(node)) continue;
             readHistory(node, state);
             any = true;
         }
         return any;
     }
 
-    /// Whether the node's history can't be read yet, because the node is not known to be up. With `shutdown-lock` the
-    /// history of an offline node is needed for its locks.
+    /// Whether the node's history can't be read yet, because the node is not known to be up. An offline node is still read
+    /// if its history matters: with fencing it shows what may run on a cluster node, and with `shutdown-lock` what is
+    /// locked.
     private boolean mustWait(NodeConditionBuilder node) {
         var options = inventoryBuilder.options();
         return switch (node.node.kind()) {

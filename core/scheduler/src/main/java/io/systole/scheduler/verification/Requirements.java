@@ -157,8 +157,9 @@ final class Requirements {
         }
     }
 
-    /// Reads a colocation. Only a configured, mandatory colocation on the same node is a requirement. With `on-move=keep`
-    /// the dependant keeps running while its primary moves, so there is none, unless the primary is a clone.
+    /// Reads a colocation. Only a configured, mandatory colocation on the same node is a requirement, and none that names
+    /// the unpromoted role, which a [Requirement] can't express. With `on-move=keep` the dependant keeps running while its
+    /// primary moves, so there is none, unless the primary is a clone.
     private void readColocation(Colocation rule) {
         if (!rule.explicit() || !rule.score().isInfinity() || !rule.attribute().equals("#uname"))
             return;
@@ -194,6 +195,7 @@ final class Requirements {
         return seen.contains(than);
     }
 
+    /// Records the requirement, unless the dependant itself would meet it.
     private void add(String dependant, Requirement need) {
         if (!need.anyOf.contains(dependant))
             byDependant.computeIfAbsent(dependant, _ -> new LinkedHashSet<>()).add(need);
@@ -211,6 +213,7 @@ final class Requirements {
     }
 
     /// Returns the ids of the primitives in the resource. A bundle stands for itself, unless its promoted role is meant.
+    /// The instances of a clone have the same configured ids, so the first one is enough.
     ///
     /// @param promoted whether only the primitives that can be promoted count
     private static List<String> members(Resource resource, boolean promoted) {
