@@ -84,7 +84,7 @@ final class ApiService {
             } catch (GeneralSecurityException | IOException | RuntimeException refused) {
                 status.failed(
                         "The API and the web UI can't be served at %s: %s."
-                                .formatted(place, reason(refused)),
+                                .formatted(place, rootCause(refused)),
                         "Check the address and the certificate in %s. Retrying every %d s."
                                 .formatted(Settings.FILE, pause.toSeconds()));
             }
@@ -152,7 +152,7 @@ final class ApiService {
         return address.getAddress().isAnyLocalAddress() ? ":" + address.getPort() : text(address);
     }
 
-    private static String reason(Throwable problem) {
+    private static String rootCause(Throwable problem) {
         Throwable first = problem;
         while (first.getCause() != null) first = first.getCause();
         return first.toString();

@@ -39,10 +39,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// Computes the decision for each request of Pacemaker's controller. If Systole's scheduler can't read the CIB, fails or takes
-/// too long, Pacemaker's own scheduler decides. If that fails too, the result is an empty graph and a later retry.
+/// too long, Pacemaker's own (*stock*) scheduler decides. If that fails too, the result is an empty graph and a later
+/// retry.
 final class RequestHandler {
     /// The time until the next attempt if no scheduler has made a decision.
-    private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
 
     private static final Duration QUICK_RECHECK = Duration.ofSeconds(2);
 
@@ -54,7 +55,7 @@ final class RequestHandler {
 
     /// After a fallback plan with actions, the controller is asked for a new request in 2 s. This limits how often in a row,
     /// because in some clusters Pacemaker's scheduler repeats the same plan forever.
-    private static final int STOCK_RECHECKS = 10;
+    private static final int MAX_STOCK_RECHECKS = 10;
 
     /// The call of the scheduler, which tests replace.
     interface Scheduling {
@@ -85,7 +86,7 @@ final class RequestHandler {
     private int failuresInARow;
 
     /// How many fallback plans in a row had actions.
-    private int stockPlans;
+    private int stockPlansInARow;
 
     private final AbsentControllers absences = new AbsentControllers();
     private final ErasedAttributes erasures = new ErasedAttributes();
@@ -110,7 +111,8 @@ final class RequestHandler {
         this.scheduling = scheduling;
         this.stock = new StockScheduler(settings.simulator());
         // Count from the time in tenths of a second, to start above the transition numbers of any
-        // earlier daemon: no cluster sends ten requests a second for long.
+        // earlier daemon: no cluster sends ten requests a second for long. The count wraps to fit
+        // an int.
         this.transition = (int) (clock.millis() / 100 % 2_000_000_000);
     }
 
@@ -139,7 +141,7 @@ final class RequestHandler {
                     now);
         }
         if (!refusals.isEmpty())
-            return byStock(
+            return fromStockGraph(
                     stock.decide(document),
                     document,
                     now,
@@ -151,7 +153,7 @@ final class RequestHandler {
         try {
             DaemonDecision decision = decided.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             failuresInARow = 0;
-            stockPlans = 0;
+            stockPlansInARow = 0;
             return decision;
         } catch (TimeoutException tooLong) {
             return fallBack(request, now, tooSlow);
@@ -167,7 +169,7 @@ final class RequestHandler {
     /// Lets Pacemaker's own scheduler decide for a CIB that Systole can't parse.
     DaemonDecision decide(SchedulerRequest.Reading.Unparsed unparsed) {
         transition++;
-        return byStock(
+        return fromStockGraph(
                 stock.decide(unparsed.document()),
                 unparsed.request().document(),
                 clock.instant(),
@@ -190,6 +192,7 @@ final class RequestHandler {
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
         var decision =
                 LiveScheduler.decide(cib, now, policy, /* transition= */ 0, request.version());
+        // These results are not needed. The calls only warm up their code.
         var _ = ConfigurationProblems.of(request.document());
         var _ = decision.schedule().explanation().summary().lines();
         return GraphXml.write(decision.graph());
@@ -201,7 +204,8 @@ final class RequestHandler {
     }
 
     /// Runs Systole's scheduler. Of the violations that plan verification has found, the *accepted* ones stay in the graph
-    /// because a recovery needs their steps, and the *prevented* ones were left out.
+    /// because a recovery needs their steps, and the *prevented* ones were left out. Only under `continuity` does the
+    /// daemon also set its own timer (`askAgain`) for the graph's `recheck-by`.
     private DaemonDecision calculate(SchedulerRequest request, Instant now) {
         Element document = request.document();
         Cib cib = readCib(document);
@@ -290,7 +294,7 @@ final class RequestHandler {
     /// Falls back to Pacemaker's own scheduler.
     private DaemonDecision fallBack(SchedulerRequest request, Instant now, String why) {
         Element document = request.document();
-        return byStock(
+        return fromStockGraph(
                 stock.decide(document), document, now, new SchedulerNotice(Kind.FAILING, why));
     }
 
@@ -298,7 +302,7 @@ final class RequestHandler {
     ///
     /// @param answer the graph; empty if that scheduler has failed too
     /// @param why why Systole's scheduler has not decided
-    private DaemonDecision byStock(
+    private DaemonDecision fromStockGraph(
             Optional<Element> answer, Element document, Instant now, SchedulerNotice why) {
         if (answer.isEmpty())
             return emptyDecision(
@@ -309,9 +313,9 @@ final class RequestHandler {
                         .anyMatch(step -> step.is("rsc_op") || step.is("crm_event"));
         // The notice is published only when the cluster is idle. So ask for another request, whose
         // plan shows whether any work is left.
-        stockPlans = hasWork ? stockPlans + 1 : 0;
+        stockPlansInARow = hasWork ? stockPlansInARow + 1 : 0;
         Optional<Instant> again =
-                hasWork && stockPlans <= STOCK_RECHECKS
+                hasWork && stockPlansInARow <= MAX_STOCK_RECHECKS
                         ? Optional.of(now.plus(QUICK_RECHECK))
                         : Optional.empty();
         if (again.isPresent())
@@ -354,12 +358,12 @@ final class RequestHandler {
                 /* askAgain= */ Optional.of(now.plus(QUICK_RECHECK)));
     }
 
-    /// Returns an empty graph after a failure, which asks for a new request after [#PAUSE].
+    /// Returns an empty graph after a failure, which asks for a new request after [#RETRY_PAUSE].
     ///
     /// @param notice the problem to publish for the administrator, if any
     private DaemonDecision emptyDecision(
             Element document, Instant now, Optional<SchedulerNotice> notice) {
-        Instant again = now.plus(PAUSE);
+        Instant again = now.plus(RETRY_PAUSE);
         return new DaemonDecision(
                 transition,
                 emptyGraph(again),

@@ -72,14 +72,14 @@ final class ModificationApplier {
         var failure = AgentResult.atOnce(ExitCode.ERROR, "the remote node is unreachable", now);
         for (NodeStatus host : observed.status().nodes()) {
             if (host.kind() != NodeStatus.Kind.CLUSTER || !host.isOnline()) continue;
-            var record = document.node(host.name().value(), /* id= */ Optional.empty());
+            var hostState = document.node(host.name().value(), /* id= */ Optional.empty());
             if (observed.runningOn(host.name()).contains(name))
-                record.record(
+                hostState.record(
                         List.of(name),
                         RecordedOperation.of(monitor, agent),
                         /* expected= */ ExitCode.OK,
                         failure);
-            record.countFailure(
+            hostState.countFailure(
                     new OperationKey(name, Task.START, 0), /* fatal= */ true, now, _ -> {});
         }
         document.node(name, /* id= */ Optional.empty()).set("in_ccm", "false");

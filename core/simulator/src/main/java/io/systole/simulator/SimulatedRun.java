@@ -107,6 +107,7 @@ final class SimulatedRun {
         String action = step.meta("stonith_action").orElse("");
         String node = nodeOf(step);
         log("Fencing " + node + " (" + action + ")");
+        // Unfencing takes no node down.
         if (action.equals("on")) return;
         document.node(node, step.target().map(Step.Target::id));
         document.setOnline(node, false);
@@ -126,17 +127,18 @@ final class SimulatedRun {
                         .orElseThrow(() ->
                                 new IllegalStateException(
                                         "step " + step.id() + " is about no resource"));
-        String shown = shownName(resource);
+        String historyName = historyName(resource);
         boolean deletes = step.operation().equals(Task.DELETE);
         String operation =
                 deletes || step.intervalMillis() == 0
                         ? step.operation().toString()
                         : step.operation() + "=" + step.intervalMillis();
-        log("Resource action: %-15s %s on %s".formatted(shown, operation, nodeOf(step)));
+        log("Resource action: %-15s %s on %s".formatted(historyName, operation, nodeOf(step)));
+        // These two operations leave no entry in the history.
         if (deletes || step.operation().equals(META_DATA)) return true;
 
         var node = document.node(nodeOf(step), nodeId(step));
-        var failure = forcedFailure(step, shown, resource.id());
+        var failure = forcedFailure(step, historyName, resource.id());
         failure.ifPresent(forced -> {
             lines.add(
                     new Line.Note(
@@ -153,7 +155,7 @@ final class SimulatedRun {
         if (step.meta("migration_check").isPresent())
             recorded = recorded.inEntry("migration-check");
         node.record(
-                List.of(shown, resource.id()),
+                List.of(historyName, resource.id()),
                 recorded,
                 /* note= */ step.idWithNotes() - step.id(),
                 step.expectedExitCode(),
@@ -169,7 +171,7 @@ final class SimulatedRun {
     }
 
     /// Returns the name by which the history knows the resource: its id, or its id with the instance number.
-    private String shownName(Step.ResourceName resource) {
+    private String historyName(Step.ResourceName resource) {
         if (observation.knows(resource.id())) return resource.id();
         return resource.longId().filter(observation::knows).orElse(resource.id());
     }
@@ -178,9 +180,9 @@ final class SimulatedRun {
     private record ForcedFailure(String name, int exitCode) {}
 
     /// Returns the requested failure of this step, if any. A request may use either name of the resource, in any case.
-    private Optional<ForcedFailure> forcedFailure(Step step, String shown, String id) {
+    private Optional<ForcedFailure> forcedFailure(Step step, String historyName, String id) {
         for (String specification : failures) {
-            for (String name : List.of(shown, id)) {
+            for (String name : List.of(historyName, id)) {
                 String head =
                         name
                                 + "_"
@@ -212,6 +214,7 @@ final class SimulatedRun {
 
     private AgentResult result(Step step, Optional<ForcedFailure> failure) {
         int exitCode = failure.map(ForcedFailure::exitCode).orElse(step.expectedExitCode());
+        // A notification is always recorded as successful.
         if (step.operation().equals(Task.NOTIFY)) exitCode = 0;
         return AgentResult.atOnce(exitCode, failure.isPresent() ? "User-injected result" : "", now);
     }

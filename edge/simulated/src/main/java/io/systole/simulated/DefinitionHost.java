@@ -93,6 +93,7 @@ public final class DefinitionHost {
         generation = steps.generation();
         // For `lastFault`, the fault lasts until this restart.
         steps.hinder(Duration.ZERO);
+        // A test may have wrapped the helper.
         DefinitionHelper helper = definitions.altered(helper());
         var follower =
                 new GuestFollower(

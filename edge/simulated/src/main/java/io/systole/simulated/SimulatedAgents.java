@@ -25,6 +25,7 @@ import java.util.function.Predicate;
 
 /// Simulates the resource agents: how long a call takes, its effect on [ActualResources], and its exit code.
 final class SimulatedAgents {
+    private static final int QUICK_MILLIS = 300;
     private static final int MIN_MIGRATION_MILLIS = 20_000;
     private static final int MAX_MIGRATION_MILLIS = 40_000;
 
@@ -101,12 +102,12 @@ final class SimulatedAgents {
                                     missingDisk(call).isPresent()
                                                     || backups.contains(call.resource())
                                                     || !running.isThere(call.resource(), host)
-                                            ? 300
+                                            ? QUICK_MILLIS
                                             : migrationMillis(call.resource());
                             case Task.START -> 3_000;
                             case Task.STOP -> running.isThere(call.resource(), host) ? 2_000 : 500;
                             case Task.MIGRATE_FROM, Task.PROMOTE, Task.DEMOTE -> 1_000;
-                            default -> 300;
+                            default -> QUICK_MILLIS;
                         })
                 .plus(services.delay(call));
     }
@@ -114,7 +115,7 @@ final class SimulatedAgents {
     /// Returns the duration of a migration, which depends only on the VM's id and the seed. The connection to a remote node
     /// has no memory to copy, and moves at once.
     private int migrationMillis(String resource) {
-        if (remoteNodes.contains(new NodeName(resource))) return 300;
+        if (remoteNodes.contains(new NodeName(resource))) return QUICK_MILLIS;
         return new SplittableRandom(seed * 31 + resource.hashCode())
                 .nextInt(MIN_MIGRATION_MILLIS, MAX_MIGRATION_MILLIS);
     }
@@ -210,7 +211,8 @@ final class SimulatedAgents {
         return Optional.of(new Fault.Hangs());
     }
 
-    /// Begins a call. A migration creates a paused domain on its target, if the guest is on the source.
+    /// Begins a call. A migration replaces or clears the last error, and creates a paused domain on its target if the guest
+    /// is on the source.
     void begin(AgentCall call, NodeName host) {
         if (call.is(Task.START)) running.beginStart(call.resource(), host);
         if (call.is(Task.MIGRATE_TO))
@@ -245,6 +247,7 @@ final class SimulatedAgents {
         if (call.is(Task.START)
                 && remoteNodes.stream().anyMatch(it -> it.isSame(resource) && !isUp.test(it)))
             return ExitCode.ERROR;
+        // After a change of parameters, the call may name another guest than the running one.
         if (!call.is(Task.START) && running.runsOtherThan(call.guest(), resource, host))
             return exitCodeForOtherGuest(call);
         return switch (call.action()) {
@@ -256,6 +259,7 @@ final class SimulatedAgents {
                 yield ExitCode.OK;
             }
             case Task.STOP -> {
+                // A backup ends with its guest.
                 if (running.runs(resource, host)) backups.remove(resource);
                 running.stop(resource, host, now);
                 orphans.notice();

@@ -61,35 +61,31 @@ final class SimulatedDaemons {
 
     private void tick() {
         isTicking = false;
-        var now =
+        var snapshot =
                 new Snapshot(document.get(), time.now(), named -> named.orElse(Policy.CONTINUITY));
         for (SimulatedHost host : hosts) {
             if (!host.isUp()) continue;
             MigrationSupervisor supervisor = supervisor(host);
-            supervisor.update(now);
+            supervisor.update(snapshot);
             if (supervisor.isBusy()) wake();
         }
     }
 
     /// Returns the host's supervisor. Each boot gets a new one, because a daemon loses its memory with its host.
     private MigrationSupervisor supervisor(SimulatedHost host) {
-        return daemons.compute(
+        Daemon known = daemons.get(host.name());
+        if (known != null && known.boot() == host.boots()) return known.supervisor();
+        var supervisor =
+                new MigrationSupervisor(
                         host.name(),
-                        (name, known) ->
-                                known != null && known.boot() == host.boots()
-                                        ? known
-                                        : new Daemon(
-                                                host.boots(),
-                                                new MigrationSupervisor(
-                                                        name,
-                                                        new SimulatedHypervisor(
-                                                                host, time, agents, pauses),
-                                                        /* writer= */ value -> {
-                                                            reports.accept(name, value);
-                                                            return true;
-                                                        },
-                                                        /* log= */ _ -> {})))
-                .supervisor();
+                        new SimulatedHypervisor(host, time, agents, pauses),
+                        /* writer= */ value -> {
+                            reports.accept(host.name(), value);
+                            return true;
+                        },
+                        /* log= */ _ -> {});
+        daemons.put(host.name(), new Daemon(host.boots(), supervisor));
+        return supervisor;
     }
 
     HostPrechecks prechecks(List<String> vms) {

@@ -41,7 +41,7 @@ record SimulatedEdit(
         String vm,
         SimulatedGuest guest)
         implements Runnable {
-    private static final int ATTEMPTS = 10;
+    private static final int MAX_ATTEMPTS = 10;
 
     @Override
     public void run() {
@@ -59,29 +59,28 @@ record SimulatedEdit(
             if (reply.isError()) unreachable.add(host);
             DefinitionCopy.of(reply).ifPresent(it -> copies.put(host, it));
         }
+        // The edit needs the VM's host, or this host if the VM is down.
         if (unreachable.contains(home)) return;
 
         // The fallback without a usable copy is a new definition with one CPU. Its placeholder
         // digest matches no file.
         String text = guest.definition(1, guest.image());
-        String digest = "-".repeat(8);
+        String digestBefore = "-".repeat(8);
         if (CopyChoice.among(copies, notes.version(), /* named= */ Optional.empty())
                 instanceof CopyChoice.Chosen chosen) {
             Definition former = SimulatedGuest.parse(chosen.copy().text());
             String image =
-                    notes.outdatedDisks().stream()
-                            .filter(_ -> active.isEmpty())
-                            .map(OutdatedDisk::used)
-                            .findFirst()
-                            .orElse(SimulatedGuest.image(former));
+                    active.isEmpty() && !notes.outdatedDisks().isEmpty()
+                            ? notes.outdatedDisks().getFirst().used()
+                            : SimulatedGuest.image(former);
             // The number of CPUs cycles through 1, 2 and 3, so each edit changes it.
             text = guest.definition(former.cpus() % 3 + 1, image);
-            digest = chosen.copy().digest();
+            digestBefore = chosen.copy().digest();
         }
         var pending =
                 Stream.concat(
                                 notes.pendingEdits().stream(),
-                                Stream.of(PendingEdit.of("cpus", digest)))
+                                Stream.of(PendingEdit.of("cpus", digestBefore)))
                         .toList();
         UnaryOperator<Element> notePendingEdit =
                 it ->
@@ -90,6 +89,7 @@ record SimulatedEdit(
                                 .in(EditedDefinitions.withRestartNeeded(it, vm, cluster.now()), vm);
         if (!change(notePendingEdit)) return;
 
+        // The new version is numbered above those in the CIB and in all copies.
         var next =
                 DefinitionCopy.next(
                         text,
@@ -112,7 +112,7 @@ record SimulatedEdit(
 
     /// Applies the change to the present CIB, and tries again if it is refused. Returns whether it was accepted.
     private boolean change(UnaryOperator<Element> change) {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Element document = cib.document();
             if (cib.change(document, change.apply(document)).isAccepted()) return true;
         }

@@ -55,19 +55,21 @@ record SimulatedHypervisor(
                                         "the domain is not running", /* isGuestGone= */ true));
     }
 
+    /// Returns the state of a running migration. Only a hypervisor with `CONVERGENCE` reports rounds, bytes and the
+    /// expected pause. The rounds are counted from 2, when the first pass has ended.
     private Job job(SimulatedHost.Call call) {
         MigrationProgress progress = call.progress(time.now()).orElse(null);
         if (progress == null) return new Idle();
         if (call.call().lacks(GuestCapability.CONVERGENCE))
             return new Copying(
                     progress, /* remaining= */ 0, /* sent= */ 0, /* pause= */ Duration.ZERO);
-        long whole = Duration.between(call.began(), call.due()).toMillis();
+        long totalMillis = Duration.between(call.began(), call.due()).toMillis();
         long elapsed = Duration.between(call.began(), time.now()).toMillis();
-        long afterFirstPass = elapsed - whole * 2 / 3;
+        long afterFirstPass = elapsed - totalMillis * 2 / 3;
         // The time that it would take to copy the rest. For a busy guest it never falls below the
         // pause that the guest needs, so further passes follow after the due time.
-        long backlogMillis = Math.max(neededPause(call).toMillis(), (whole - elapsed) * 2 / 3);
-        long extraPasses = Math.max(0, elapsed - whole) / Math.max(1, backlogMillis);
+        long backlogMillis = Math.max(neededPause(call).toMillis(), (totalMillis - elapsed) * 2 / 3);
+        long extraPasses = Math.max(0, elapsed - totalMillis) / Math.max(1, backlogMillis);
         return new Copying(
                 new MigrationProgress(
                         progress.share(),
@@ -108,6 +110,7 @@ record SimulatedHypervisor(
                 : new Refused("libvirt reports no outgoing migration");
     }
 
+    /// Returns the pause and forgets it, so that it is not reported for a later migration.
     @Override
     public Optional<Duration> lastPause(Guest guest) {
         if (guest.definition().isPresent() && !guest.kind().has(GuestCapability.MEASURED_PAUSE))

@@ -93,6 +93,7 @@ public final class SimulatedMembership {
     private void noticeLoss(NodeName name) {
         if (cluster.host(name).isUp() || !isMember(name)) return;
         cibManager.change(name, it -> setOnline(name, it, /* isOnline= */ false));
+        // The loss of a remote node shows as a failure of its connection, which has its name.
         if (cluster.isRemote(name)) cluster.resourceFaults().crash(name.value());
         updateQuorum();
         controller.lost(name);
@@ -271,18 +272,19 @@ public final class SimulatedMembership {
         time.after(
                 FENCING,
                 () -> {
-                    boolean works = cluster.resources().hasFenceDevice() && !isFencingBroken;
+                    boolean succeeds = cluster.resources().hasFenceDevice() && !isFencingBroken;
                     fencings.add(
                             new PastFencing(
                                     target,
                                     FenceAction.valueOf(action.toUpperCase(Locale.ROOT)),
                                     names().filter(host -> !host.equals(target)).findFirst(),
                                     time.now(),
-                                    works));
-                    if (!works) {
+                                    succeeds));
+                    if (!succeeds) {
                         whenEnded.accept(false);
                         return;
                     }
+                    // Only a simulated host has power to lose; any other node is just recorded.
                     if (names().anyMatch(target::equals)) {
                         losePower(target);
                         if (!action.equals("off")) boot(target);
@@ -302,7 +304,8 @@ public final class SimulatedMembership {
         return names().filter(it -> !cluster.isRemote(it)).toList();
     }
 
-    /// Whether the cluster has noticed that the host is up or down.
+    /// Whether the membership matches the power of the host, and no boot is under way. A remote node that is up always
+    /// passes, because its membership depends on whether its connection is started.
     boolean isStateNoticed(SimulatedHost host) {
         if (cluster.isRemote(host.name()) && host.isUp()) return true;
         return host.isUp() ? isMember(host.name()) : !isMember(host.name()) && !isBooting(host);

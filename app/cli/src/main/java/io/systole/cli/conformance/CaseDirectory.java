@@ -15,7 +15,8 @@ public record CaseDirectory(Path path) {
     private static final String INPUT_SUFFIX = ".xml";
     private static final String TIME_NOTICE = "Setting effective cluster time: ";
 
-    /// Returns the cases that `cases.tsv` lists; without that file, one for each `xml/NAME.xml`, sorted by name.
+    /// Returns the cases that `cases.tsv` lists below its header; without that file, one for each `xml/NAME.xml`, sorted by
+    /// name.
     ///
     /// @throws IOException if the list or the directory can't be read
     public List<RecordedCase> cases() throws IOException {

@@ -62,7 +62,8 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
         }
     }
 
-    // ---- For the server's threads.
+    // ---- For the server's threads. The time and the CIB are volatile, so reading them and
+    // watching the CIB needs no lock.
 
     private <T> T withLock(Supplier<T> use) {
         lock.lock();

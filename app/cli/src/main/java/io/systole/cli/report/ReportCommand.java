@@ -18,7 +18,7 @@ import picocli.CommandLine;
 
 /// `systole report`: writes the archive for a bug report.
 public final class ReportCommand extends Command {
-    private static final int USUAL_INPUTS = 20;
+    private static final int DEFAULT_INPUTS = 20;
 
     private final Value<Path> file =
             options.positional(
@@ -32,7 +32,7 @@ public final class ReportCommand extends Command {
                             Integer.class,
                             "N",
                             "How many of the latest scheduler inputs to include (default: "
-                                    + USUAL_INPUTS
+                                    + DEFAULT_INPUTS
                                     + ").");
     private final ClusterAccess access;
     private final Programs programs;
@@ -64,9 +64,9 @@ public final class ReportCommand extends Command {
 
     @Override
     public Integer call() {
-        int count = inputs.given().orElse(USUAL_INPUTS);
+        int count = inputs.given().orElse(DEFAULT_INPUTS);
         if (count < 0) throw new Failure(Failure.USAGE, "--inputs needs a number of 0 or more.");
-        Path target = file.given().orElseGet(ReportCommand::usualName);
+        Path target = file.given().orElseGet(ReportCommand::defaultName);
         List<String> missing;
         try (var archive = new ReportArchive(target)) {
             missing = new ReportCollector(archive, programs, root).collect(version, access, count);
@@ -82,7 +82,7 @@ public final class ReportCommand extends Command {
         return CommandLine.ExitCode.OK;
     }
 
-    private static Path usualName() {
+    private static Path defaultName() {
         String time =
                 DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")
                         .format(LocalDateTime.now(ZoneId.systemDefault()));

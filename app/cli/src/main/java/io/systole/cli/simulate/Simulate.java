@@ -122,12 +122,12 @@ public final class Simulate extends Command {
                         onlyAnswers
                                 ? WhyText.render(answers, simulateOptions.output.display.display())
                                 : occupied.stream().map(OccupiedHost::describe).collect(joining())
-                                        + preface(answers)
+                                        + impactText(answers)
                                         + ReportText.render(report, simulateOptions.output.extras())
-                                        + appendix(answers));
+                                        + answersText(answers));
     }
 
-    private String preface(Answers answers) {
+    private String impactText(Answers answers) {
         return simulateOptions.output.quiet.isGiven()
                 ? ""
                 : answers.impact()
@@ -135,7 +135,7 @@ public final class Simulate extends Command {
                         .orElse("");
     }
 
-    private String appendix(Answers answers) {
+    private String answersText(Answers answers) {
         return answers.isEmpty()
                 ? ""
                 : "\n" + WhyText.render(answers, simulateOptions.output.display.display());

@@ -152,17 +152,18 @@ final class ClusterOptionValidator {
                                         "score",
                                         "The score is ignored.");
                             if (element.is("nvpair"))
-                                option(element, pacemaker, spelling, problems);
+                                checkOption(element, pacemaker, spelling, problems);
                         }));
     }
 
-    private static void option(
+    private static void checkOption(
             Element pair,
             PacemakerVersion pacemaker,
             SpellingSuggestion spelling,
             ProblemCollector problems) {
         var name = pair.attribute("name");
         var value = pair.attribute("value");
+        // The value `#default` only unsets an option.
         if (name.isEmpty() || value.isEmpty() || value.get().equalsIgnoreCase("#default")) return;
         pacemaker
                 .nameInsteadOf(name.get())
@@ -175,7 +176,7 @@ final class ClusterOptionValidator {
                                 "There its name is '%s'.".formatted(old)));
         // Old schemas spell options with underscores.
         Type type = TYPES.get(name.get().replace('_', '-'));
-        if (type != null) value(pair, name.get(), value.get(), type, problems);
+        if (type != null) checkValue(pair, name.get(), value.get(), type, problems);
         else {
             // Unknown options are allowed. Only those that look misspelled are reported.
             spelling.nearest(name.get())
@@ -188,7 +189,7 @@ final class ClusterOptionValidator {
         }
     }
 
-    private static void value(
+    private static void checkValue(
             Element pair, String name, String value, Type type, ProblemCollector problems) {
         String subject = "cluster option '" + name + "'";
         switch (type) {

@@ -16,7 +16,7 @@ final class Schema {
     private static final String NEWEST_FEATURES = "3.20.5";
 
     private static final String PREFIX = "pacemaker-";
-    private static final String ALL =
+    private static final String KNOWN_SCHEMAS =
             "The schemas are pacemaker-1.0 to 1.3, 2.0 to 2.10, 3.0 to 3.10, 4.0 and later, and none.";
 
     static final Version V3_0 = Version.parse("3.0");
@@ -49,7 +49,7 @@ final class Schema {
     /// Returns the schema version. Empty if the CIB declares no schema, an unknown one, or `none`, which means no validation
     /// and no upgrade.
     static Optional<Version> of(Element root) {
-        return root.attribute("validate-with").filter(Schema::isVersion).map(Schema::version);
+        return root.attribute("validate-with").filter(Schema::isAcceptedSchema).map(Schema::version);
     }
 
     static List<Problem> problems(Element root, String file) {
@@ -65,14 +65,14 @@ final class Schema {
         var schema = root.attribute("validate-with");
         if (schema.isEmpty()) {
             problems.add(
-                    Problem.refusal(file, root.line(), "cib: 'validate-with' is missing", ALL));
-        } else if (!schema.get().equals("none") && !isVersion(schema.get())) {
+                    Problem.refusal(file, root.line(), "cib: 'validate-with' is missing", KNOWN_SCHEMAS));
+        } else if (!schema.get().equals("none") && !isAcceptedSchema(schema.get())) {
             problems.add(
                     Problem.refusal(
                             file,
                             root.line(),
                             "cib: there is no schema '" + schema.get() + "' for 'validate-with'",
-                            ALL));
+                            KNOWN_SCHEMAS));
         }
         if (schema.filter(Schema::isNewer).isPresent())
             unknownElement(root)
@@ -117,14 +117,14 @@ final class Schema {
     }
 
     private static boolean isNewer(String schema) {
-        return isVersion(schema) && version(schema).above(V4_0);
+        return isAcceptedSchema(schema) && version(schema).above(V4_0);
     }
 
     private static Version version(String schema) {
         return Version.parse(schema.substring(PREFIX.length()));
     }
 
-    private static boolean isVersion(String schema) {
+    private static boolean isAcceptedSchema(String schema) {
         if (!schema.matches(PREFIX + "\\d{1,2}\\.\\d{1,2}")) return false;
         if (version(schema).above(V4_0)) return true;
         String[] parts = schema.substring(PREFIX.length()).split("\\.", 2);

@@ -54,28 +54,28 @@ public final class AccessRights {
         return permission.attribute("kind", "").equals(kind);
     }
 
-    /// Returns whether the permission covers the whole CIB.
     private static boolean coversWholeCib(Element permission) {
         return WHOLE_CIB_XPATHS.contains(permission.attribute("xpath", "").strip())
                 || (permission.attribute("object-type", "").equals("cib")
                         && permission.attribute("attribute").isEmpty());
     }
 
+    /// Returns the permissions of all roles that the user or one of the groups has.
     private static List<Element> permissions(Element document, String user, Set<String> groups) {
-        List<Element> lists =
+        List<Element> entries =
                 document.child("configuration")
                         .flatMap(configuration -> configuration.child("acls"))
                         .map(Element::children)
                         .orElse(List.of());
         Set<String> roles =
-                lists.stream()
+                entries.stream()
                         .filter(list ->
                                 (list.is("acl_target") && name(list).equals(user))
                                         || (list.is("acl_group") && groups.contains(name(list))))
                         .flatMap(list -> list.children("role"))
                         .map(Element::id)
                         .collect(Collectors.toSet());
-        return lists.stream()
+        return entries.stream()
                 .filter(list -> list.is("acl_role") && roles.contains(list.id()))
                 .flatMap(role -> role.children("acl_permission"))
                 .toList();

@@ -45,6 +45,7 @@ public final class ReferenceRemover {
                                 || (isMember(it) && it.id().equals(primitive));
         Element untied =
                 document.changingChild("configuration", it -> without(it, makesOthersDepend));
+        // Move the primitive out of its group, unless it is the only member.
         return CibValues.entries(untied, "resources")
                 .filter(it -> it.is("group") && it.children("primitive").count() > 1)
                 .flatMap(group ->
@@ -73,10 +74,11 @@ public final class ReferenceRemover {
         var gone = new HashMap<String, Element>();
         Predicate<Element> mustGo = matches.or(it -> referencedIds(it).anyMatch(gone::containsKey));
         Element left = configuration;
-        for (Element before = Element.of("none"); !TreeEdit.same(before, left); ) {
+        Element before;
+        do {
             before = left;
             left = withSharedParts(pruned(left, mustGo, gone), gone);
-        }
+        } while (!TreeEdit.same(before, left));
         return left;
     }
 
@@ -105,7 +107,8 @@ public final class ReferenceRemover {
         return left.equals(parent.children()) ? parent : parent.withChildren(left);
     }
 
-    /// Keeps a removed block, rule or pair that is still used by `id-ref`: it takes the place of the first such reference.
+    /// Keeps a removed block, rule or pair that is still used by `id-ref`: it takes the place of the first such reference,
+    /// and leaves `gone`. If the reference has a `name` of its own, the pair takes that name.
     private static Element withSharedParts(Element element, Map<String, Element> gone) {
         Element shared = gone.get(element.attribute("id-ref", ""));
         if (shared != null) {

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 
 /// Classifies the differences between a host's guests and their definitions: outdated disks, pending edits, or findings for the
 /// operator. The guest counts as right, unless somebody has edited the definition for the next start.
+///
+/// `GuestFollower` calls this for each report of its host, and writes the verdicts to the CIB.
 public final class GuestTracker {
     /// @param notes   what the CIB should say
     /// @param isEdited the file has just been edited by hand
@@ -29,6 +31,9 @@ public final class GuestTracker {
         earlier = reports.stream().collect(Collectors.toMap(GuestReport::vm, it -> it));
     }
 
+    /// Classifies each difference in the report. One that a pending edit explains is skipped, another disk image makes the
+    /// definition outdated, and any other is a finding.
+    ///
     /// @param awaitsRestart  the definition was edited since the guest's start
     /// @param areCopiesEqual no host reports a copy of the definition that differs from the others
     public Verdict judge(
@@ -36,18 +41,11 @@ public final class GuestTracker {
             DefinitionNotes notes,
             boolean awaitsRestart,
             BooleanSupplier areCopiesEqual) {
-        List<String> differing = report.changes().stream().map(DeviceChange::key).toList();
         List<PendingEdit> byHand = editsByHand(report);
-        // An edit stays pending until the restart, unless it has reached the file and the guest
-        // matches it already.
         List<PendingEdit> pending =
                 Stream.concat(
                                 notes.pendingEdits().stream()
-                                        .filter(it ->
-                                                awaitsRestart
-                                                        && (!it.isWritten(report.digest())
-                                                                || differing.contains(
-                                                                        it.device()))),
+                                        .filter(it -> awaitsRestart && !isInEffect(it, report)),
                                 byHand.stream())
                         .toList();
         var outdated = new ArrayList<OutdatedDisk>();
@@ -85,6 +83,13 @@ public final class GuestTracker {
                 findings);
     }
 
+    /// Whether the edit has reached the file, and the guest matches it already. Any other edit is pending until the
+    /// restart.
+    private static boolean isInEffect(PendingEdit edit, GuestReport report) {
+        return edit.isWritten(report.digest())
+                && report.changes().stream().noneMatch(it -> it.key().equals(edit.device()));
+    }
+
     /// Whether a pending edit of the device has reached this host's file, and so explains a difference from the guest.
     private static boolean isEditedInFile(
             String device, List<PendingEdit> pending, GuestReport report) {
@@ -101,7 +106,7 @@ public final class GuestTracker {
     }
 
     /// Returns the differences that have appeared together with a manually changed file, and so count as edits. If the guest
-    /// itself has changed in the same second, that change is mistaken for an edit, unless it is a snapshot.
+    /// itself has changed in the same second, that change is mistaken for an edit, unless it is a snapshot (`OVERLAY`).
     private List<PendingEdit> editsByHand(GuestReport report) {
         GuestReport before = earlier.get(report.vm());
         if (before == null || before.digest().equals(report.digest()) || !report.isByHand())

@@ -38,13 +38,13 @@ public interface PastDecisions {
                 since(from, it -> names.isEmpty() || names.stream().anyMatch(it::concerns));
         var recent = fencings.stream().filter(it -> !it.at().isBefore(from)).toList();
         var hosts = new ArrayList<HostEvent>();
-        // The fencing of a host also concerns the resources that were lost with the host.
+        // Once the loss of a host is included, so are its later events until it joins again: its
+        // fencing also concerns the resources that were lost with it.
         var lost = new HashSet<NodeName>();
         for (HostEvent event : HostEvent.withFencings(history.hosts(), recent)) {
             if (event.what() == HostEvent.Kind.JOINED) lost.remove(event.host());
-            if (!names.isEmpty()
-                    && names.stream().noneMatch(event::concerns)
-                    && !lost.contains(event.host())) continue;
+            boolean isNamed = names.isEmpty() || names.stream().anyMatch(event::concerns);
+            if (!isNamed && !lost.contains(event.host())) continue;
             hosts.add(event);
             if (event.what() == HostEvent.Kind.LOST) lost.add(event.host());
         }
@@ -78,15 +78,15 @@ public interface PastDecisions {
         if (!decisions.isEmpty() && recoveries.isEmpty()) return List.of();
         // Group the events of all time by absence. No movements are needed for that.
         var absences = new ArrayList<List<HostEvent>>();
-        var open = new HashMap<NodeName, List<HostEvent>>();
+        var ongoing = new HashMap<NodeName, List<HostEvent>>();
         for (HostEvent event :
                 HostEvent.withFencings(since(Instant.EPOCH, _ -> false).hosts(), fencings)) {
-            List<HostEvent> absence = open.computeIfAbsent(event.host(), _ -> new ArrayList<>());
+            List<HostEvent> absence = ongoing.computeIfAbsent(event.host(), _ -> new ArrayList<>());
             if (absence.isEmpty()) absences.add(absence);
             absence.add(event);
-            if (event.what() == HostEvent.Kind.JOINED) open.remove(event.host());
+            if (event.what() == HostEvent.Kind.JOINED) ongoing.remove(event.host());
         }
-        Predicate<HostEvent> filter =
+        Predicate<HostEvent> isAskedFor =
                 event ->
                         event.number().equals(Optional.of(number))
                                 || recoveries.stream()
@@ -94,7 +94,7 @@ public interface PastDecisions {
                                                 event.concerns(it.resource())
                                                         && event.at().equals(it.began()));
         return absences.stream()
-                .filter(absence -> absence.stream().anyMatch(filter))
+                .filter(absence -> absence.stream().anyMatch(isAskedFor))
                 .flatMap(List::stream)
                 .toList();
     }

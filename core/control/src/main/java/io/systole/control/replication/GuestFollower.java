@@ -46,6 +46,9 @@ public final class GuestFollower {
     /// How long a failure stays unreported, because it may be a restart of libvirt or of the root helper.
     private static final Duration TOLERATED = Duration.ofSeconds(10);
 
+    /// How long no files are written after a reported failure.
+    private static final Duration BACKOFF = Duration.ofSeconds(5);
+
     private final NodeName host;
     private final CibStore cluster;
     private final NoteWriter writer;
@@ -60,12 +63,12 @@ public final class GuestFollower {
     private @Nullable Element settledCib;
 
     /// The VMs whose guests may run on this host.
-    private List<String> running = List.of();
+    private List<String> candidates = List.of();
 
     private Inspection lastAnswer = Inspection.NONE;
     private Optional<Instant> failingSince = Optional.empty();
 
-    /// After a reported failure, no files are written before this time.
+    /// The end of the [#BACKOFF].
     private Instant nextAttempt = Instant.EPOCH;
 
     /// Whether the root helper has answered in the last poll.
@@ -106,21 +109,21 @@ public final class GuestFollower {
     /// Call this periodically while the CIB is up to date.
     public synchronized void update() {
         Instant now = clock.instant();
-        // The second condition ends the pause if the clock has been set back.
-        boolean isPaused = now.isBefore(nextAttempt) && nextAttempt.isBefore(now.plus(TOLERATED));
-        // If the helper has answered, polling continues during the pause, without writing files. A
-        // definition that can't be written must not delay the notes about further changes.
-        if (isPaused && !hasAnswered) return;
+        // The second condition ends the backoff if the clock has been set back.
+        boolean isBackingOff = now.isBefore(nextAttempt) && nextAttempt.isBefore(now.plus(TOLERATED));
+        // If the helper has answered, polling continues during the backoff, without writing files.
+        // A definition that can't be written must not delay the notes about further changes.
+        if (isBackingOff && !hasAnswered) return;
         try {
-            poll(/* writesFiles= */ !isPaused);
-            if (isPaused) return;
+            poll(/* writesFiles= */ !isBackingOff);
+            if (isBackingOff) return;
             failingSince = Optional.empty();
             status.succeeded();
         } catch (IOException failure) {
             settledCib = null;
             failingSince = failingSince.or(() -> Optional.of(now));
-            if (isPaused || now.isBefore(failingSince.get().plus(TOLERATED))) return;
-            nextAttempt = now.plusSeconds(5);
+            if (isBackingOff || now.isBefore(failingSince.get().plus(TOLERATED))) return;
+            nextAttempt = now.plus(BACKOFF);
             status.failed(
                     "The definitions do not follow this host's guests (%s)."
                             .formatted(failure.getMessage()),
@@ -132,13 +135,13 @@ public final class GuestFollower {
     /// Inspects the guests, notes their changes in the CIB, and then updates the definitions if `writesFiles` is set.
     private void poll(boolean writesFiles) throws IOException {
         Element document = cluster.document();
-        boolean isKnown = document == settledCib;
-        if (!isKnown) running = writer.isOnline(document) ? possibleGuests(document) : List.of();
+        boolean isCibUnchanged = document == settledCib;
+        if (!isCibUnchanged) candidates = writer.isOnline(document) ? possibleGuests(document) : List.of();
         hasAnswered = false;
-        Inspection answer = running.isEmpty() ? Inspection.NONE : helper.inspect(running);
+        Inspection answer = candidates.isEmpty() ? Inspection.NONE : helper.inspect(candidates);
         hasAnswered = true;
         inspectedAt = clock.instant();
-        if (isKnown && answer.equals(lastAnswer)) return;
+        if (isCibUnchanged && answer.equals(lastAnswer)) return;
         List<GuestReport> reports = answer.reports();
         var found = new ArrayList<>(answer.findings());
         var verdicts = new LinkedHashMap<String, GuestTracker.Verdict>();
@@ -170,7 +173,8 @@ public final class GuestFollower {
     /// Returns the VMs whose guests may run on this host, without running the scheduler. The root helper skips those that don't.
     ///
     /// The histories can lag behind for as long as a transition waits: a guest has arrived before its `migrate_from` begins, and
-    /// keeps running between a clean-up and the next probe.
+    /// keeps running between a clean-up and the next probe. So the targets of migrations count, and so does a VM that has
+    /// no history here.
     private List<String> possibleGuests(Element document) {
         var histories = OperationHistories.of(document);
         var active = new ActiveOnHost(document, histories);

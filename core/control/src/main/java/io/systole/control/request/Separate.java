@@ -132,7 +132,8 @@ public record Separate(List<String> resources, Variant variant) implements Depen
                 .toList();
     }
 
-    /// Returns the ids of the colocations that apply to other pairs, too.
+    /// Returns the ids of the constraints that must stay because they do more than separate these resources. One constraint
+    /// with resource sets yields several colocations, which may concern other resources or keep resources together.
     private Set<String> sharedConstraintIds(DependencyGraph graph) {
         return graph.dependencies().colocations().stream()
                 .filter(it -> !isBetweenOwnResources(it) || !it.points().isNegative())
@@ -229,11 +230,11 @@ public record Separate(List<String> resources, Variant variant) implements Depen
 
     /// Returns a clause that names resources which share a host although they should not.
     private Optional<String> together(Snapshot cluster) {
-        var guests = new LinkedHashMap<NodeName, List<String>>();
+        var resourcesByHost = new LinkedHashMap<NodeName, List<String>>();
         for (String resource : resources)
             for (NodeName host : ActiveOnHost.hosts(cluster.document(), resource))
-                guests.computeIfAbsent(host, _ -> new ArrayList<>()).add(resource);
-        return guests.entrySet().stream()
+                resourcesByHost.computeIfAbsent(host, _ -> new ArrayList<>()).add(resource);
+        return resourcesByHost.entrySet().stream()
                 .filter(it -> variant != Variant.NONE && it.getValue().size() > 1)
                 .findFirst()
                 .map(it ->

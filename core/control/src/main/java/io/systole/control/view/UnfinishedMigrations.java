@@ -118,7 +118,7 @@ public final class UnfinishedMigrations {
     /// Whether this is a `migrate_to` of a migration that has neither failed nor ended, between hosts that are online.
     private boolean isUnderWay(RecordedMigration it) {
         if (!it.isDeparture() || !it.namesBothNodes() || it.hasFailed()) return false;
-        if (it.isPending()) return isOnline(it);
+        if (it.isPending()) return areBothOnline(it);
         Optional<HistoryEntry> arrival = histories.arrivalOf(it);
         if (arrival.filter(HistoryEntry::hasFailed).isPresent()) return false;
         List<HistoryEntry> onSource =
@@ -134,16 +134,12 @@ public final class UnfinishedMigrations {
                 roleChanges(it.target(), it)
                         .filter(entry -> !entry.task().equals(Task.MIGRATE_FROM))
                         .anyMatch(entry -> HistoryOrder.compareAcrossNodes(entry, it.entry()) > 0);
-        // Some step must be running or planned: the stop on the source, the arrival, or the next
-        // one.
-        return !isSuperseded
-                && isOnline(it)
-                && (!onSource.isEmpty()
-                        || arrival.filter(HistoryEntry::isPending).isPresent()
-                        || hasNextStep(it));
+        boolean isStepRunning =
+                !onSource.isEmpty() || arrival.filter(HistoryEntry::isPending).isPresent();
+        return !isSuperseded && areBothOnline(it) && (isStepRunning || hasNextStep(it));
     }
 
-    private boolean isOnline(RecordedMigration migration) {
+    private boolean areBothOnline(RecordedMigration migration) {
         return Stream.of(migration.source(), migration.target())
                 .allMatch(host -> CibValues.isOnline(cluster.document(), new NodeName(host)));
     }
@@ -154,7 +150,8 @@ public final class UnfinishedMigrations {
                 .filter(it -> it.task().equals(Task.START) || STEPS.contains(it.task()));
     }
 
-    /// Distinguishes the moment between two steps from a migration that nothing continues, for example in maintenance mode.
+    /// Whether the next plan has a step for the resource. That distinguishes the moment between two steps from a migration
+    /// that nothing continues, for example in maintenance mode.
     private boolean hasNextStep(RecordedMigration migration) {
         return cluster.schedule().graph().steps().stream()
                 .flatMap(step -> step.resource().stream())
@@ -209,16 +206,16 @@ public final class UnfinishedMigrations {
                     var states = new ArrayList<>(status.children());
                     states.replaceAll(state ->
                             state.attribute("uname", "").equalsIgnoreCase(host)
-                                    ? child(
+                                    ? changingChild(
                                             state,
                                             "lrm",
-                                            lrm -> child(lrm, "lrm_resources", replace))
+                                            lrm -> changingChild(lrm, "lrm_resources", replace))
                                     : state);
                     return status.withChildren(states);
                 });
     }
 
-    private static Element child(Element parent, String name, UnaryOperator<Element> change) {
+    private static Element changingChild(Element parent, String name, UnaryOperator<Element> change) {
         return TreeEdit.child(parent, it -> it.is(name), Element.of(name), change);
     }
 }

@@ -52,7 +52,8 @@ public final class RemedyFactory {
         return meta(resource, name, value, Harm.SETTING);
     }
 
-    /// Sets a meta-attribute. Systole has commands of its own for two values, and `pcs` has a separate command for bundles.
+    /// Sets a meta-attribute. The `special` commands replace the `usual` ones: Systole has commands of its own for two
+    /// values, and `pcs` has a separate command for bundles.
     Stream<Remedy> meta(String resource, String name, String value, Harm harm) {
         String systoleCommand =
                 switch (name + "=" + value) {
@@ -261,6 +262,8 @@ public final class RemedyFactory {
         return deleteAll("remove them", Commands.of("crm_resource --clear --expired"), ids);
     }
 
+    /// Returns a remedy for each constraint, because a [Change] deletes only one. All have the same description and
+    /// commands.
     private static Stream<Remedy> deleteAll(String action, Commands commands, List<String> ids) {
         return ids.stream()
                 .flatMap(id -> of(action, Harm.NONE, commands, new Change.WithoutConstraint(id)));
@@ -302,7 +305,7 @@ public final class RemedyFactory {
     }
 
     /// Adds a location for the outermost resource, because pcs accepts locations only for a whole clone, not for what is
-    /// cloned.
+    /// cloned. There is no remedy if a constraint with the same id exists already.
     Stream<Remedy> location(String resource, NodeName node, Score score, Role role) {
         return configured.resources().top(resource).map(ResourceDefinition::id).stream()
                 .flatMap(top -> {
@@ -425,7 +428,7 @@ public final class RemedyFactory {
     Stream<Remedy> end(String state, NodeName node) {
         var value = configured.attribute(node, state).filter(LenientParser::isTrue);
         boolean isStandby = state.equals("standby");
-        boolean isDrain =
+        boolean canUndrain =
                 isStandby && value.equals(Optional.of("on")) && configured.hosts().contains(node);
         String stay = configured.attribute(node, "systole-drain").isPresent() ? " --stay" : "";
         String delete = "crm_attribute --node {0} --name {1} --delete";
@@ -433,7 +436,7 @@ public final class RemedyFactory {
                 value.isEmpty()
                         ? new Commands("", "", "", delete + " --lifetime reboot")
                         : new Commands(
-                                isDrain ? "systole undrain {0}" + stay : "",
+                                canUndrain ? "systole undrain {0}" + stay : "",
                                 "pcs node un{1} {0}",
                                 isStandby ? "crm node online {0}" : "crm node ready {0}",
                                 delete);
@@ -496,6 +499,7 @@ public final class RemedyFactory {
                         new Change.Capacity(node, name, amount)));
     }
 
+    /// Proposes to declare these kinds of utilization on the hosts that have none of them.
     Stream<Remedy> declareCapacity(List<String> names) {
         List<NodeName> hosts =
                 configured.hosts().stream()

@@ -58,7 +58,8 @@ public final class GuestDrivers {
         String domain =
                 vm.kind().domain(vm.resource(), vm.parameters(), defined).orElse(vm.resource());
         if (vm.kind() == GuestKind.XL) return new LocalVm(vm, copy, domain, xl);
-        // Without the parameter, the agent takes libvirt's default, which must fit the definition.
+        // Without the parameter `hypervisor` the agent takes libvirt's default. That default has to
+        // fit the definition, so the definition's URI is used. The last resort is QEMU.
         String uri =
                 firstGiven(
                         vm.parameters().getOrDefault("hypervisor", ""),
@@ -89,12 +90,13 @@ public final class GuestDrivers {
                                 LocalVm::driver, LinkedHashMap::new, Collectors.toList()));
     }
 
-    /// Lists all domains of the hypervisors that these VMs use.
+    /// Lists all domains of the hypervisors that these VMs use. A hypervisor that is not installed has none: this host may
+    /// only vote for the quorum.
     public List<ListedDomain> list(List<Guest> vms) throws IOException {
         var domains = new ArrayList<ListedDomain>();
         for (var it : byDriver(vms.stream().map(this::find).toList()).entrySet())
             try {
-                domains.addAll(it.getKey().list(resources(it.getValue())));
+                domains.addAll(it.getKey().list(resourcesByDomain(it.getValue())));
             } catch (IOException failure) {
                 if (!HostSystem.isNotInstalled(failure)) throw failure;
             }
@@ -107,7 +109,7 @@ public final class GuestDrivers {
         List<LocalVm> found = vms.stream().map(this::find).toList();
         for (GuestDriver driver : byDriver(found).keySet())
             try {
-                HypervisorLoad load = driver.load(resources(found));
+                HypervisorLoad load = driver.load(resourcesByDomain(found));
                 if (!load.equals(HypervisorLoad.NONE)) return load;
             } catch (IOException failure) {
                 if (!HostSystem.isNotInstalled(failure)) throw failure;
@@ -115,7 +117,7 @@ public final class GuestDrivers {
         return HypervisorLoad.NONE;
     }
 
-    private static Map<String, String> resources(List<LocalVm> vms) {
+    private static Map<String, String> resourcesByDomain(List<LocalVm> vms) {
         var byDomain = new HashMap<String, String>();
         vms.forEach(it -> byDomain.put(it.domain(), it.resource()));
         return byDomain;

@@ -64,10 +64,12 @@ final class LocalFiles implements HostFiles {
     }
 
     private Bridge examineBridge(String name) {
+        // The name becomes part of a path, so it must not lead out of the directory.
         if (!name.matches("\\w[\\w.-]*")) return Bridge.UNKNOWN;
         Path device = root.resolve("sys/class/net").resolve(name);
         if (Files.notExists(device)) return Bridge.MISSING;
-        // A bridge of Open vSwitch carries traffic even while its own interface is down.
+        // Only a Linux bridge lists its ports in `brif`. One of Open vSwitch carries traffic even
+        // while its own interface is down.
         if (!Files.isDirectory(device.resolve("brif"))) return Bridge.READY;
         try (var ports = Files.list(device.resolve("brif"))) {
             // The lowest flag is IFF_UP. A bridge also counts as down if all its ports belong to

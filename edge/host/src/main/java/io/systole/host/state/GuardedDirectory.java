@@ -44,7 +44,7 @@ final class GuardedDirectory implements Closeable {
     private static final int MAX_LINKS = 40;
 
     /// How often [#copy] tries to read a file that keeps changing.
-    private static final int READINGS = 5;
+    private static final int MAX_READINGS = 5;
 
     @FunctionalInterface
     private interface Operation<T> {
@@ -92,20 +92,20 @@ final class GuardedDirectory implements Closeable {
         return walkTo(path, creates, MAX_LINKS);
     }
 
-    private static Optional<GuardedDirectory> walkTo(Path path, boolean creates, int links)
+    private static Optional<GuardedDirectory> walkTo(Path path, boolean creates, int linksLeft)
             throws IOException {
         Path above = path.getParent();
         if (above == null) return Optional.of(open(path));
-        Optional<GuardedDirectory> opened = walkTo(above, creates, links);
+        Optional<GuardedDirectory> opened = walkTo(above, creates, linksLeft);
         if (opened.isEmpty()) return opened;
         try (GuardedDirectory parent = opened.get()) {
             String name = String.valueOf(path.getFileName());
             Optional<PosixFileAttributes> entry = parent.entry(name);
-            if (links > 0 && entry.filter(it -> it.isSymbolicLink() && isOurs(it)).isPresent())
+            if (linksLeft > 0 && entry.filter(it -> it.isSymbolicLink() && isOurs(it)).isPresent())
                 return walkTo(
                         parent.path.resolve(Files.readSymbolicLink(parent.path(name))),
                         creates,
-                        links - 1);
+                        linksLeft - 1);
             if (entry.isEmpty() && creates) parent.createDirectory(name, "rwx--x--x");
             return parent.directory(name);
         }
@@ -233,7 +233,7 @@ final class GuardedDirectory implements Closeable {
     /// Copies a file with its mtime into a new file here. QEMU changes the UEFI variables in place, so the source is read until
     /// two readings agree.
     NewFile copy(GuardedDirectory source, String name) throws IOException {
-        for (int reading = 0; reading < READINGS; reading++) {
+        for (int reading = 0; reading < MAX_READINGS; reading++) {
             FileTime time =
                     source.file(name)
                             .orElseThrow(
