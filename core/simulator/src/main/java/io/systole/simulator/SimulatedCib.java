@@ -67,7 +67,7 @@ final class SimulatedCib {
     }
 
     void setNodeAttribute(String node, String name, String value) {
-        var entry = nodeEntry(node);
+        var entry = obtainConfiguredNode(node);
         String id = entry.attribute("id").orElse(node);
         var set =
                 entry.find("instance_attributes")
@@ -104,7 +104,7 @@ final class SimulatedCib {
     }
 
     private NodeStateEditor findOrMake(String name, Optional<String> givenId) {
-        if (adoptsNodes && configured(name).isEmpty()) {
+        if (adoptsNodes && configuredNode(name).isEmpty()) {
             root.obtain("configuration")
                     .obtain("nodes")
                     .add(Element.of("node", "id", name, "uname", name));
@@ -113,7 +113,7 @@ final class SimulatedCib {
         var byName = status.find("node_state", "uname", name);
         if (byName.isPresent()) return new NodeStateEditor(name, byName.get());
         String id =
-                givenId.or(() -> configured(name).flatMap(node -> node.attribute("id")))
+                givenId.or(() -> configuredNode(name).flatMap(node -> node.attribute("id")))
                         .orElse(name);
         var byId = status.find("node_state", "id", id);
         if (byId.isPresent()) return new NodeStateEditor(name, byId.get().set("uname", name));
@@ -121,15 +121,15 @@ final class SimulatedCib {
                 name, status.add(Element.of("node_state", "id", id, "uname", name)));
     }
 
-    private Optional<MutableElement> configured(String node) {
+    private Optional<MutableElement> configuredNode(String node) {
         return root.find("configuration")
                 .flatMap(configuration -> configuration.find("nodes"))
                 .flatMap(nodes -> nodes.find("node", "uname", node));
     }
 
-    private MutableElement nodeEntry(String name) {
+    private MutableElement obtainConfiguredNode(String name) {
         Element node = Element.of("node", "id", name, "uname", name);
-        return configured(name)
+        return configuredNode(name)
                 .orElseGet(() ->
                         root.obtain("configuration")
                                 .obtain("nodes")

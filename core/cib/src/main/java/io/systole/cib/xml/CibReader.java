@@ -19,11 +19,11 @@ public final class CibReader {
 
     /// Reads a CIB in the encoding that it declares, or else in UTF-8.
     public static ReadResult read(InputStream in, String fileName) {
-        return result(XmlTreeReader.parse(in, fileName), fileName);
+        return acceptOrRefuse(XmlTreeReader.parse(in, fileName), fileName);
     }
 
     public static ReadResult read(Reader in, String fileName) {
-        return result(XmlTreeReader.parse(in, fileName), fileName);
+        return acceptOrRefuse(XmlTreeReader.parse(in, fileName), fileName);
     }
 
     public static ReadResult read(CharSequence text, String fileName) {
@@ -77,7 +77,7 @@ public final class CibReader {
         return Schema.newerVersionWarning(root, fileName);
     }
 
-    private static ReadResult result(XmlTreeReader.Parsed parsed, String fileName) {
+    private static ReadResult acceptOrRefuse(XmlTreeReader.Parsed parsed, String fileName) {
         return switch (parsed) {
             case XmlTreeReader.Parsed.Broken(var problem) ->
                     new ReadResult.Refused(List.of(problem));

@@ -22,7 +22,7 @@ final class XmlErrorText {
     private static final Pattern UNBOUND = Pattern.compile("[Uu]nbound namespace prefix '([^']*)'");
 
     /// Matches the parser's errors for bytes that are not UTF-8. The parser decodes some such bytes to illegal characters, and
-    /// then reports those characters.
+    /// then reports those characters: the codes from 128 to 299, and the surrogates (0xd800 and above).
     private static final Pattern NOT_UTF_8 =
             Pattern.compile(
                     "Invalid UTF-8|Illegal XML character .*code (12[89]|1[3-9]\\d|2\\d\\d|5[5-7]\\d{3} / 0xd)");

@@ -104,9 +104,9 @@ final class InstanceAssigner {
 
     /// Tries to place an instance on its current node.
     ///
-    /// If the instance gets another node instead, that place is reserved for other instances and the attempt is repeated, at most
-    /// `budget` times. Once the preferred node is full of reservations, the instance is banned from it, and may get its current
-    /// node.
+    /// If the instance gets a better node instead, it is taken back, a place on that node is reserved for another instance,
+    /// and the attempt is repeated, at most `budget` times. Once the reservations fill the better node, the instance is
+    /// banned from it. So the instance stays if the other instances can fill all better nodes.
     private boolean tryCurrentNode(
             Resource instance, Node current, Resource parent, Limits limits, int budget) {
         if (!builder.isOpen(current, builder.scores(instance))) return false;

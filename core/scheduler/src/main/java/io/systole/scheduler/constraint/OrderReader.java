@@ -194,21 +194,23 @@ final class OrderReader {
             this.symmetric = symmetric;
         }
 
+        /// Emits the orderings of the chain. As in Pacemaker, an unknown resource ends the reading, and the orderings that
+        /// were emitted until then remain.
         void read(List<ResourceSet> sets) {
-            ResourceSet before = null;
+            ResourceSet previous = null;
             for (ResourceSet set : sets) {
-                if (!readInside(set)) return;
-                if (before != null && !orderSets(before, set, Direction.FORWARD)) return;
-                if (before != null && symmetric && !orderSets(set, before, Direction.INVERSE))
+                if (!orderInside(set)) return;
+                if (previous != null && !orderSets(previous, set, Direction.FORWARD)) return;
+                if (previous != null && symmetric && !orderSets(set, previous, Direction.INVERSE))
                     return;
-                before = set;
+                previous = set;
             }
         }
 
         /// Orders the members of one set among themselves.
         ///
         /// @return false if the set contains an unknown resource
-        private boolean readInside(ResourceSet set) {
+        private boolean orderInside(ResourceSet set) {
             var members = resourcesOf(set);
             if (members.isEmpty()) return false;
             Kind ownKind = kindOf(set.attributes()).orElse(kind);
@@ -248,8 +250,7 @@ final class OrderReader {
                         ownKind.inverse());
         }
 
-        /// Orders one set after another. Returns false if a set contains an unknown resource, which ends the reading of the
-        /// constraint.
+        /// Orders one set after another. Returns false if a set contains an unknown resource.
         private boolean orderSets(ResourceSet first, ResourceSet then, Direction direction) {
             var firsts = resourcesOf(first);
             var thens = resourcesOf(then);
@@ -270,10 +271,11 @@ final class OrderReader {
                                 force));
                 return true;
             }
-            for (Resource one :
-                    ends(first, firsts.get(), /* last= */ direction == Direction.FORWARD))
-                for (Resource other :
-                        ends(then, thens.get(), /* last= */ direction == Direction.INVERSE))
+            // Forward, the last member of `first` precedes the first member of `then`. In the
+            // inverse direction the members are ordered backwards, so the other ends meet.
+            boolean isForward = direction == Direction.FORWARD;
+            for (Resource one : ends(first, firsts.get(), /* last= */ isForward))
+                for (Resource other : ends(then, thens.get(), /* last= */ !isForward))
                     pair(one, firstTask.get(), other, thenTask.get(), force);
             return true;
         }

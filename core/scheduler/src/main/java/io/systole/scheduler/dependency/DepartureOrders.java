@@ -76,19 +76,14 @@ record DepartureOrders(
         var flagsWithoutOverlap =
                 flags.has(OrderFlag.PULLS_FIRST) ? flags.with(OrderFlag.LEAVES_FIRST) : flags;
         boolean startsAfterOthers = startsAfterOthers(supplier, usedOnTarget);
+        boolean restartsAfterFailure =
+                servedBy == ServedBy.OTHER_NODES
+                        && minimum.isEmpty()
+                        && pair.force() == Force.MANDATORY_INVERSE;
         for (Primitive server : usedNow) {
             // A failed instance can't be kept running. So a dependant that stays on its node
-            // restarts, and then uses another instance.
-            boolean restarts =
-                    servedBy == ServedBy.OTHER_NODES
-                            && minimum.isEmpty()
-                            && pair.force() == Force.MANDATORY_INVERSE
-                            && situation.of(server).failed()
-                            && situation
-                                    .of(user)
-                                    .active()
-                                    .contains(assignment.node(user).orElseThrow());
-            if (restarts)
+            // restarts, and then uses another instance: the instance's stop requires its start.
+            if (restartsAfterFailure && situation.of(server).failed() && staysOnItsNode(user))
                 orders.add(
                         new Event(server, supplier.task()),
                         new Event(user, dependant.task().inverse().orElseThrow()),
@@ -118,8 +113,12 @@ record DepartureOrders(
         }
     }
 
+    private boolean staysOnItsNode(Primitive user) {
+        return situation.of(user).active().contains(assignment.node(user).orElseThrow());
+    }
+
     /// Orders the dependant's departure before the stops of failed instances. An instance whose probe has failed may really be
-    /// promoted, although no demotion is planned for it.
+    /// promoted, although no demotion is planned for it. `YIELDS` drops the order if it would close a cycle.
     private void precedeRecoveries(Event dependant, Resource supplier) {
         for (Primitive server :
                 serving.now(supplier, Task.STOP, situation.of(dependant.resource()).active()))
@@ -128,7 +127,7 @@ record DepartureOrders(
                         dependant, new Event(server, Task.STOP), OrderFlag.PLAIN, OrderFlag.YIELDS);
     }
 
-    /// Whether an instance on the target can start only after others have stopped.
+    /// Whether the clone's instances stop before others start, and an instance that the target needs has yet to start.
     private boolean startsAfterOthers(Event supplier, Set<Primitive> usedOnTarget) {
         if (!(supplier.resource() instanceof Clone clone) || handover.needsNoSequence(clone))
             return false;

@@ -68,11 +68,11 @@ record ConstraintEffectReader(DecidedPlan decided) {
         boolean isApart = colocation.score().isNegative();
         if (ofDependent.isEmpty() || (isApart && ofPrimary.isEmpty()))
             return ConstraintEffects.State.IDLE;
-        return (isApart
+        boolean isMet =
+                isApart
                         ? Collections.disjoint(ofDependent, ofPrimary)
-                        : ofPrimary.containsAll(ofDependent))
-                ? ConstraintEffects.State.MET
-                : ConstraintEffects.State.BROKEN;
+                        : ofPrimary.containsAll(ofDependent);
+        return isMet ? ConstraintEffects.State.MET : ConstraintEffects.State.BROKEN;
     }
 
     /// Returns the values that the colocation's node attribute has on the nodes of this side. By default these are node

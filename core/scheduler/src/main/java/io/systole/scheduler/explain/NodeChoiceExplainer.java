@@ -11,7 +11,8 @@ import java.util.Optional;
 /// Explains why a resource was placed on its node ([NodeChoice]), or not on another ([WhyNot]).
 record NodeChoiceExplainer(DecidedPlan decided) {
 
-    /// Rates every node for the resource. Colocated resources are named as obstacles, but their own causes are not followed.
+    /// Rates each cluster node for the resource, and each remote or guest node for which it has a score. Colocated
+    /// resources are named as obstacles, but their own causes are not followed.
     NodeChoice choice(Primitive primitive) {
         var place = decided.place(primitive);
         var scores = decided.assignment.scores(primitive);
@@ -53,7 +54,8 @@ record NodeChoiceExplainer(DecidedPlan decided) {
                 .map(named -> named.isMany() ? ofInstances(named, node) : ofMembers(named, node));
     }
 
-    /// Answers `why-not` for a group, by explaining the first member that will not run on the node.
+    /// Answers `why-not` for a primitive or a group. For a group, it explains the first member that will not run on the
+    /// node.
     private WhyNot ofMembers(NamedInstances named, Node node) {
         return named.all().stream()
                 .map(member -> answer(member.id(), member, node))
@@ -72,6 +74,7 @@ record NodeChoiceExplainer(DecidedPlan decided) {
         var found = new ArrayList<Cause>();
         if (!endsThere) {
             found.addAll(obstacles(primitive, node, new CauseSearch(decided)));
+            // Also mention settings that have no effect, such as a location for an unknown node.
             found.addAll(new ApparentObstacles(decided).of(primitive));
         }
         return new WhyNot(
@@ -82,28 +85,28 @@ record NodeChoiceExplainer(DecidedPlan decided) {
                 found);
     }
 
-    /// Answers `why-not` for a clone: by the instance that is assigned to the node, or else for all instances together.
-    private WhyNot ofInstances(NamedInstances copies, Node node) {
-        for (Primitive copy : copies.all())
-            if (decided.isPlaced(copy, node)) return answer(copies.name(), copy, node);
+    /// Answers `why-not` for a clone or bundle: by the instance that is assigned to the node, or else for all instances.
+    private WhyNot ofInstances(NamedInstances instances, Node node) {
+        for (Primitive instance : instances.all())
+            if (decided.isPlaced(instance, node)) return answer(instances.name(), instance, node);
         boolean isThereNow =
-                copies.all().stream()
-                        .anyMatch(copy -> decided.situation.of(copy).active().contains(node));
+                instances.all().stream()
+                        .anyMatch(instance -> decided.situation.of(instance).active().contains(node));
         var places =
-                copies.all().stream()
-                        .flatMap(copy -> decided.place(copy).stream())
+                instances.all().stream()
+                        .flatMap(instance -> decided.place(instance).stream())
                         .distinct()
                         .toList();
-        String what =
+        String assignedNodes =
                 places.isEmpty()
-                        ? "No instance of %s is assigned to a node.".formatted(copies.name())
+                        ? "No instance of %s is assigned to a node.".formatted(instances.name())
                         : "The instances of %s are assigned to %s."
-                                .formatted(copies.name(), ReasonText.list(places));
+                                .formatted(instances.name(), ReasonText.list(places));
         return new WhyNot(
-                copies.name(),
+                instances.name(),
                 node.name(),
                 isThereNow ? Verdict.LEAVES : Verdict.STAYS_AWAY,
-                Optional.of(what),
-                new NodeObstacles(new CauseSearch(decided), decided).of(copies, node));
+                Optional.of(assignedNodes),
+                new NodeObstacles(new CauseSearch(decided), decided).of(instances, node));
     }
 }

@@ -48,6 +48,8 @@ final class FencingConsequences {
     /// Orders the resource's actions after the fencing, if their prerequisite calls for it.
     private void delayStarts(Primitive resource, Node node, Action fence) {
         for (Action action : List.copyOf(draft.actionsOf(resource))) {
+            // An evacuation must come before the fencing. Other migrations start nothing new, so
+            // they need not wait for it either.
             if (isMigration(action) && assignment.of(node).isBeingEvacuated()) continue;
             if (action.prerequisite() == Prerequisite.FENCING) {
                 draft.order(side(fence), side(action), OrderFlag.PLAIN);
@@ -61,8 +63,6 @@ final class FencingConsequences {
         }
     }
 
-    /// A live migration starts nothing new, so it need not wait for the fencing of a node that is being evacuated. A migration
-    /// away from that node must not wait.
     private static boolean isMigration(Action action) {
         return action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
     }

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Holds a resource that would be stopped because no node has enough capacity for it. The hold's reason names the node that lacks
-/// the least capacity.
+/// Holds a resource that would be stopped because no node has enough capacity for it. Either its node is drained and the
+/// other nodes are full, or other resources would take its room on its own node (`ROOM_TAKEN`).
 record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements HoldRule {
     @Override
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
@@ -37,13 +37,14 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                         PlanRestrictions.by(new Hold(resource, from, Strength.KEEP_NODE, it))
                                 .withFixedPlacements(
                                         it == HoldReason.Plain.ROOM_TAKEN
-                                                ? neighbours(resource, from)
+                                                ? placementsOfNeighbours(resource, from)
                                                 : List.of()));
     }
 
-    /// Returns fixed placements for all resources that stay on the node, if an earlier hold on that node has only pushed out
-    /// another resource. Holding one resource per planning round would use up the limited number of rounds.
-    private List<DirectedMove> neighbours(Primitive resource, Node node) {
+    /// Returns fixed placements for all resources that stay on the node and use its capacity, if the node already has a
+    /// `ROOM_TAKEN` hold. That hold has only made another resource lose its room, and one hold per planning round would use
+    /// up the limited number of rounds.
+    private List<DirectedMove> placementsOfNeighbours(Primitive resource, Node node) {
         boolean isRepeated =
                 review.holds().inPlace().stream()
                         .anyMatch(it ->
@@ -74,7 +75,8 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
     }
 
     /// Returns the reason for the hold; empty if lack of room is not why the resource is stopped. On a drained node,
-    /// another node must lack only room. On any other node, other resources must have taken the room there.
+    /// another node must lack only room, and the one that lacks the least is named. Otherwise its own node must lack only
+    /// room.
     private Optional<? extends HoldReason> reason(Primitive resource, Node from) {
         if (!review.situation().of(from).isDrained())
             return nodes.lacksOnlyRoom(resource, from)

@@ -91,7 +91,7 @@ final class ResourceBuilder {
     }
 
     Primitive primitive(PrimitiveDefinition definition, Place place) {
-        // Only the clone inside a bundle has a parent. There the container carries the utilization.
+        // A clone with a parent is inside a bundle, whose container carries the utilization.
         boolean inContainer = place.parent instanceof Clone clone && clone.parent().isPresent();
         return primitive(definition, place, inContainer ? Map.of() : utilization(definition));
     }

@@ -31,7 +31,7 @@ public final class FailedProbe {
         if (status.isUneventful(resource)) return false;
         var entries = status.entries(host, resource);
         return isFailedProbeOrStop(latestResult(entries))
-                && (entries.stream().noneMatch(FailedProbe::impliesStart) || hasLeftBefore(entries))
+                && (entries.stream().noneMatch(FailedProbe::impliesStart) || isStopAfterDeparture(entries))
                 && status.nodes().stream()
                         .filter(other -> !other.equalsIgnoreCase(host))
                         .filter(isReachable)
@@ -39,7 +39,7 @@ public final class FailedProbe {
     }
 
     /// Whether the resource migrated away, and only the stop that cleans up afterwards failed.
-    private static boolean hasLeftBefore(List<HistoryEntry> entries) {
+    private static boolean isStopAfterDeparture(List<HistoryEntry> entries) {
         // A failure is recorded twice: as the last operation, and as the last failure.
         return latestResult(entries)
                 .filter(last -> last.task().equals(Task.STOP))

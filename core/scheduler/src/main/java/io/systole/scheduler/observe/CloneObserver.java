@@ -98,7 +98,7 @@ final class CloneObserver {
         if (!promoted.isEmpty()) tallies.add(new Tally("Promoted", names(promoted)));
         if (!started.isEmpty()) tallies.add(new Tally(startedLabel(clone), names(started)));
         if (clone.isUnique()) return tallies;
-        // If fewer instances run than may, the nodes without one are shown.
+        // Below `clone-max` the nodes without an instance are listed, otherwise the stopped ids.
         if (clone.copies().max() > promoted.size() + started.size())
             tallies.addAll(stoppedByNode(clone));
         else if (!stopped.isEmpty()) tallies.add(new Tally("Stopped", sorted(stopped)));
@@ -136,14 +136,14 @@ final class CloneObserver {
     }
 
     /// Returns the nodes that Pacemaker lists as possible for the clone. In a symmetric cluster these are all nodes, except
-    /// those of bundles and of removed connections. Otherwise they are the nodes whose scores the clone's history has
-    /// changed or, if there are none, those on which its state is known.
+    /// those of removed connections, and those of bundles unless [#countsAsOrdinaryNode]. Otherwise they are the nodes
+    /// whose scores the clone's history has changed or, if there are none, those on which its state is known.
     private Collection<Node> possibleNodes(Clone clone) {
         var inventory = situation.inventory();
         if (inventory.options().symmetric()) {
             return inventory.nodes().stream()
                     .filter(node ->
-                            node.kind() != Node.Kind.BUNDLE || isConfiguredBefore(node, clone))
+                            node.kind() != Node.Kind.BUNDLE || countsAsOrdinaryNode(node, clone))
                     .filter(node -> node.connection().filter(Resource::isRemoved).isEmpty())
                     .toList();
         }
@@ -161,7 +161,7 @@ final class CloneObserver {
 
     /// Whether the bundle's node counts as an ordinary node for this clone. It does if the CIB also lists it as a node, and the
     /// clone is configured before the bundle.
-    private boolean isConfiguredBefore(Node node, Clone clone) {
+    private boolean countsAsOrdinaryNode(Node node, Clone clone) {
         var inventory = situation.inventory();
         boolean configured =
                 inventory.cib().configuration().nodes().stream()

@@ -24,7 +24,8 @@ final class PairRules {
         this.assignment = assignment;
     }
 
-    /// @param seen the properties of `first`, seen from the node of `then`
+    /// @param seen whether `first` counts as required and runnable for this pair. For a collective, that follows from the
+    ///     actions of its children
     void apply(OrderFlag flag, Action first, Action then, EffectiveAction seen) {
         switch (flag) {
             // A required `first` makes `then` required, unless `first` only migrates.
@@ -82,6 +83,7 @@ final class PairRules {
                         && stop.isOfSameResourceAs(then)
                         && then.resource().map(assignment::isManaged).orElse(false);
         if (then.isOptional() && !isOwnImpossibleStart) return;
+        // An unrunnable stop is required only for a required `then`, which it blocks below.
         if (stop.isOptional() && (stop.isRunnable() || then.isRequired())) require(stop, then);
         if (!then.isMigratable() && stop.isMigratable()) forbidLiveMove(stop, then);
         if (stop.isRequired() && !stop.isRunnable() && then.isRunnable()) block(then, stop);
@@ -104,16 +106,16 @@ final class PairRules {
         if (then.isRequired() && first.isOptional()) require(first, then);
     }
 
-    /// Applies [OrderFlag#ONE_WAY]: if `first` can't run, `then` can't run either, whether `then` is required or not.
+    /// Applies [OrderFlag#ONE_WAY]: if `first` can't run, `then` becomes required and unrunnable. An optional `then` is
+    /// left alone if its resource is already in the state to which `then` would lead.
     private void oneWay(Action first, Action then) {
         if (first.isRunnable() || then.resource().isEmpty()) return;
-        if (then.isOptional() && isDone(then, then.resource().get())) return;
+        if (then.isOptional() && isAlreadyInEffect(then, then.resource().get())) return;
         if (then.isOptional()) require(then, first);
         if (then.isRunnable()) block(then, first);
     }
 
-    /// Whether the resource is already in the state to which this stop or start would lead.
-    private boolean isDone(Action then, Resource resource) {
+    private boolean isAlreadyInEffect(Action then, Resource resource) {
         Role role = assignment.currentRole(resource);
         if (then.is(Task.STOP)) return role == Role.STOPPED;
         var active = situation.of(resource).active();

@@ -77,9 +77,6 @@ final class OutageCauses {
     }
 
     /// Finds the cause of an interruption. A failure or a request is preferred to a cause that a hold could prevent.
-    ///
-    /// A failure of a dependency does not justify the interruption if the resource doesn't use that dependency. The cause
-    /// is then `RUNS_WITHOUT` or `TARGET_UNSERVED`, for which there is no consent.
     private Cause trace(Primitive resource) {
         var found = follow(resource, new ArrayList<>(), new HashSet<>());
         var cause =
@@ -89,15 +86,19 @@ final class OutageCauses {
                         .or(() -> found)
                         .orElseGet(() ->
                                 new Cause(directCauses.fallback(resource), List.of(resource)));
-        if (cause.isOwn() || !cause.kind().isForced()) return cause;
+        return cause.isOwn() || !cause.kind().isForced() ? cause : reviseIfUnused(resource, cause);
+    }
+
+    /// Returns the cause, a failure of another resource, if `resource` really uses the next link of the chain. Otherwise
+    /// the failure does not justify the interruption, and the result is `RUNS_WITHOUT` or `TARGET_UNSERVED`, which have no
+    /// consent.
+    private Cause reviseIfUnused(Primitive resource, Cause cause) {
         Primitive next = cause.chain().get(1);
-        // The chain ends in a failure of another resource. Does this resource really depend on the
-        // next link?
-        boolean needless =
+        boolean isUsed =
                 cause.kind() == InterruptionCause.DEPENDENCY_DOWN
-                        ? !hasBeenUsed(resource, cause)
-                        : isServedByAnother(resource, next) || isWithoutPartner(resource, next);
-        if (!needless) return cause;
+                        ? hasBeenUsed(resource, cause)
+                        : !isServedByAnother(resource, next) && !isWithoutPartner(resource, next);
+        if (isUsed) return cause;
         boolean stays = assignment.node(resource).equals(situation.currentNode(resource));
         return new Cause(
                 stays ? InterruptionCause.RUNS_WITHOUT : InterruptionCause.TARGET_UNSERVED,
@@ -109,7 +110,7 @@ final class OutageCauses {
     }
 
     /// Returns the cause of a dependency whose interruption can't be prevented. If there is one, holding other dependencies is
-    /// useless.
+    /// useless. Instances of clones are not considered, nor members of a set of which enough others stay up.
     private Optional<Cause> inevitableCause(Primitive resource) {
         for (Primitive first : index.dependencies(resource)) {
             if (first.top() instanceof Clone
@@ -184,14 +185,15 @@ final class OutageCauses {
     /// ordering between the two.
     private boolean isOneOfEnough(Primitive resource, Primitive member) {
         List<String> orderingIds = index.between(member, resource);
-        return !(member.top() instanceof Clone)
-                && index.all().orderings().stream()
-                                .filter(it ->
-                                        it instanceof Ordering.AtLeast some
-                                                && orderingIds.contains(some.constraintId())
-                                                && hasEnough(some))
-                                .count()
-                        == orderingIds.size();
+        if (member.top() instanceof Clone) return false;
+        long withEnoughMembers =
+                index.all().orderings().stream()
+                        .filter(it ->
+                                it instanceof Ordering.AtLeast some
+                                        && orderingIds.contains(some.constraintId())
+                                        && hasEnough(some))
+                        .count();
+        return withEnoughMembers == orderingIds.size();
     }
 
     /// Whether the set has its minimum of members that are healthy and not interrupted.
@@ -231,8 +233,8 @@ final class OutageCauses {
         if (!seen.add(resource)) return Optional.empty();
         chain.add(resource);
         var itself = directCauses.of(resource).map(kind -> new Cause(kind, chain));
-        // On an evacuated node, the loss of the host is the cause only if nothing else has
-        // prevented the live migration.
+        // `couldLeave`: the node is evacuated, and the resource has a target. The loss of the host
+        // is then the cause only if no other resource has prevented the live migration.
         boolean couldLeave = directCauses.couldLeave(resource);
         if (itself.isPresent() && !couldLeave) return itself;
         var next = new ArrayList<>(namedInActionReasons(resource));
@@ -246,9 +248,9 @@ final class OutageCauses {
             var found = follow(culprit, chain, seen);
             if (found.isPresent()) return found;
         }
-        // No dependency has a direct cause. Below the first link, a resource that is down or boots
-        // is the cause itself.
         if (couldLeave) return directCauses.of(resource).map(kind -> new Cause(kind, chain));
+        // No other resource has a cause. So a dependency (any link after the first) is the cause
+        // itself if it is down, or boots now.
         if (chain.size() > 1 && isDown(resource))
             return Optional.of(new Cause(directCauses.fallback(resource), chain));
         if (chain.size() > 1 && !situation.of(resource).isActive() && !plan.probes(resource))

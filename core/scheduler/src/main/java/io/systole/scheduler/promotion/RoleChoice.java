@@ -50,8 +50,8 @@ public final class RoleChoice {
     private final Constraints constraints;
     private final ColocationPartners partners;
 
-    /// The priority of each instance for promotion. An instance with a negative one is not promoted. It is first summed up
-    /// in the builder's priority of the instance ([#priority]), then copied here, and replaced by the final one in [#sort].
+    /// The priority by which each instance is ranked. An instance with a negative one is not promoted. [#prioritize] copies
+    /// it from the sum that the builder keeps ([#priority]), and [#sort] replaces it by the [#finalPriority].
     private final Map<Resource, Score> priorities = new HashMap<>();
 
     private RoleChoice(
@@ -99,6 +99,7 @@ public final class RoleChoice {
         builder.scores(clone).resetCounters();
         for (Resource instance : builder.children(clone)) choice.prioritize(instance, helpers);
         beforeSorting.run();
+        choice.addToCloneScores(helpers);
         choice.sort(helpers);
         choice.decide(quorum);
     }
@@ -190,9 +191,9 @@ public final class RoleChoice {
         builder.changePriority(resource, priority.points());
     }
 
-    /// Sorts the instances, the best candidate first. The priorities are added to the clone's node scores, so that the
-    /// preferences of resources colocated with the promoted role can be merged in. The sums are the final priorities.
-    private void sort(Helpers helpers) {
+    /// Adds the priorities to the clone's node scores, and then the preferences of resources colocated with the promoted
+    /// role.
+    private void addToCloneScores(Helpers helpers) {
         NodeScores scores = builder.scores(clone);
         for (Resource instance : builder.children(clone)) {
             var location = builder.location(instance);
@@ -215,6 +216,11 @@ public final class RoleChoice {
         }
         if (constraints.missingPromotionTicket(clone).isPresent())
             clone.forEachDownwards(this::banForMissingTicket);
+    }
+
+    /// Sorts the instances by their final priorities, the best candidate first. An instance that [#staysPromoted] is put
+    /// ahead.
+    private void sort(Helpers helpers) {
         for (Resource instance : builder.children(clone))
             priorities.put(instance, finalPriority(instance));
         Comparator<Resource> order =

@@ -45,31 +45,31 @@ public final class PostponedRecoveries {
                                 && situation.of(it).halfDone().isEmpty());
         var postponed = new LinkedHashSet<PlannedAction>();
         // The first two cases: `resumed` means that the dependant's `migrate_to` is already done.
-        for (PlannedAction action : plan.chosen())
-            if (action.is(Task.STOP)
-                    && action.resource().orElse(null) instanceof Primitive dependant
+        for (PlannedAction sourceStop : plan.chosen())
+            if (sourceStop.is(Task.STOP)
+                    && sourceStop.resource().orElse(null) instanceof Primitive dependant
                     && plan.moves().get(dependant.index()) instanceof MoveKind.Live move
                     && move.resumed())
-                for (PlannedAction other : plan.chosen())
-                    if (disturbsArrival(other, dependant, move.to(), needs, restarts))
-                        postponed.add(other);
-        // The third case. Only a dependency on a node where the dependant may run waits. A
-        // dependency that lacks quorum or its ticket must stop anyway.
-        for (PlannedAction action : plan.actions())
-            if (action.resource().orElse(null) instanceof Primitive dependant
-                    && showsThatDependantCannotStop(action, dependant, plan, situation))
-                for (PlannedAction other : plan.chosen())
-                    if (takesDownDependency(other, dependant, needs)
-                            && other.node()
-                                    .filter(it ->
-                                            action.isOn(it) || mayRunOn(it, dependant, situation))
-                                    .isPresent()
-                            && other.primitive().filter(running::mustStop).isEmpty())
-                        postponed.add(other);
+                for (PlannedAction candidate : plan.chosen())
+                    if (disturbsArrival(candidate, dependant, move.to(), needs, restarts))
+                        postponed.add(candidate);
+        // The third case. A dependency that lacks quorum or its ticket must stop anyway.
+        for (PlannedAction evidence : plan.actions())
+            if (evidence.resource().orElse(null) instanceof Primitive dependant
+                    && showsThatDependantCannotStop(evidence, dependant, plan, situation)) {
+                Predicate<Node> mayHaveDependant =
+                        node -> evidence.isOn(node) || mayRunOn(node, dependant, situation);
+                for (PlannedAction candidate : plan.chosen())
+                    if (takesDownDependency(candidate, dependant, needs)
+                            && candidate.node().filter(mayHaveDependant).isPresent()
+                            && candidate.primitive().filter(running::mustStop).isEmpty())
+                        postponed.add(candidate);
+            }
         return postponed.isEmpty() ? postponed : new PlanPaths(plan).withSuccessors(postponed);
     }
 
-    /// Whether the action shows that `dependant` can't stop now: it is an impossible stop, or a probe while the location is in doubt.
+    /// Whether the action shows that `dependant` can't stop now: it is an impossible stop, or a probe while the location is
+    /// in doubt. Only a managed, unblocked dependant counts, on a node that is online (`isClean`).
     private static boolean showsThatDependantCannotStop(
             PlannedAction action, Primitive dependant, ActionPlan plan, Situation situation) {
         var activity = situation.of(dependant);

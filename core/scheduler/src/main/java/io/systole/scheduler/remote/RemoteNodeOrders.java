@@ -66,6 +66,7 @@ public final class RemoteNodeOrders {
     public static void add(Planning planning) {
         var remotes = new RemoteNodeOrders(planning);
         if (!planning.situation().inventory().hasRemoteNodes()) return;
+        // The newest action comes first, as in Pacemaker.
         for (Action action : List.copyOf(planning.draft().actions()).reversed())
             remotes.order(action);
         planning.markLost(List.copyOf(remotes.demands.values()));
@@ -118,30 +119,29 @@ public final class RemoteNodeOrders {
             case Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM -> {
                 // The recovery of the guest's VM ends everything inside it.
                 if (launcherFailed) return;
-                if (isClosed(connection)) onDisconnectedGuest(action, connection);
+                if (isClosedUnderContinuity(connection)) onDisconnectedGuest(action, connection);
                 else draft.order(side(action), side(connection, Task.STOP), OrderFlag.CLUSTER_MADE);
             }
             case Task.CANCEL -> {} // to cancel a monitor on a guest node takes no new connection
             default -> {
                 if (action.isRecurring() && action.is(Task.MONITOR))
                     afterConnection(action, connection, OrderFlag.PULLS_THEN);
-                else if (action.isProbe() && isOpen(connection))
+                else if (action.isProbe() && isOpenUnderContinuity(connection))
                     beforeConnectionEnds(action, connection, OrderFlag.PLAIN);
                 else afterConnection(action, connection);
             }
         }
     }
 
-    /// Whether the policy is `continuity` and the guest node is connected. The node is then probed before its connection
-    /// stops.
-    private boolean isOpen(Primitive connection) {
+    /// Whether the guest node is connected. Only `continuity` then probes the node before its connection stops.
+    private boolean isOpenUnderContinuity(Primitive connection) {
         return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
                 && situation.of(connection).isActive();
     }
 
     /// Whether the connection is closed while the resources inside keep running, as after an aborted migration. That
     /// happens only under `continuity`.
-    private boolean isClosed(Primitive connection) {
+    private boolean isClosedUnderContinuity(Primitive connection) {
         return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
                 && !situation.of(connection).isActive();
     }
@@ -164,6 +164,7 @@ public final class RemoteNodeOrders {
         RemoteState state = RemoteState.of(node, situation, assignment);
         switch (action.task()) {
             case Task.START, Task.PROMOTE -> {
+                // After a failure, each start of the connection also requires this action.
                 if (state == RemoteState.FAILED)
                     afterConnection(action, connection, OrderFlag.PULLS_THEN);
                 else afterConnection(action, connection);
@@ -183,8 +184,8 @@ public final class RemoteNodeOrders {
         }
     }
 
-    /// Orders a stop or migration: before the connection ends if that still works, otherwise after it has been opened
-    /// again.
+    /// Orders a stop or migration before the connection's stop if the connection is up or is to be stopped, and otherwise
+    /// after its start. If the connection is unrecoverable, only fencing can stop the resource.
     private void orderStopOrMigration(
             Action action, Node node, Primitive connection, RemoteState state) {
         switch (state) {

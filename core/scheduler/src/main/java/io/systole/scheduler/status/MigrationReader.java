@@ -23,14 +23,17 @@ final class MigrationReader {
     private final SituationBuilder builder;
     private final Primitive resource;
     private final ActivityBuilder activity;
-    private final NodeConditionBuilder node;
+
+    /// The node whose history is being read.
+    private final NodeConditionBuilder here;
+
     private final OperationHistories status;
     private final ActivityRecorder recorder;
 
     /// Whether a `migrate_from` is paired with a `migrate_to` only if it is not older, and a pending stop is ignored. Pacemaker
     /// does neither. It pairs a node's last `migrate_from` with any `migrate_to` between the same nodes, and it regards a stop as
     /// done as soon as the stop has begun.
-    private final boolean comparesAges;
+    private final boolean matchesHalves;
 
     MigrationReader(
             SituationBuilder builder,
@@ -40,9 +43,9 @@ final class MigrationReader {
         this.builder = builder;
         this.resource = resource;
         this.activity = builder.of(resource);
-        this.node = node;
+        this.here = node;
         this.status = status;
-        this.comparesAges = builder.inventoryBuilder.policy().has(Behavior.MATCH_MIGRATION_HALVES);
+        this.matchesHalves = builder.inventoryBuilder.policy().has(Behavior.MATCH_MIGRATION_HALVES);
         this.recorder = new ActivityRecorder(builder);
     }
 
@@ -55,7 +58,7 @@ final class MigrationReader {
     }
 
     private Optional<MigrationRoute> routeFromHere(HistoryEntry departure) {
-        return departure.route().filter(it -> node.node.name().isSame(it.source().value()));
+        return departure.route().filter(it -> here.node.name().isSame(it.source().value()));
     }
 
     private Optional<NodeConditionBuilder> online(String name) {
@@ -76,10 +79,10 @@ final class MigrationReader {
         if (arrival.isPresent() && sourceActed) return;
         boolean targetIsNewer = hasNewerState(target, Optional.of(departure), arrival);
         if (sourceActed && targetIsNewer) return;
-        // The migration is complete, except for the stop on the source.
+        // The migration is complete. The source is listed in `leftovers`, as it needs a stop.
         if (arrival.filter(HistoryEntry::succeeded).isPresent()) {
             activity.role = Role.STOPPED;
-            activity.leftovers.addFirst(node.node);
+            activity.leftovers.addFirst(here.node);
             return;
         }
         activity.role = Role.STARTED;
@@ -89,14 +92,14 @@ final class MigrationReader {
             activeTarget.ifPresentOrElse(
                     it -> recorder.add(resource, it, /* failed= */ true), this::giveUpMigrating);
         } else if (online(target).isEmpty() || !status.isUnknownOn(target, name())) {
-            // The arrival has no result yet, so the migration is half done. An online target that
-            // has no result at all for the resource is excluded above: its probe will decide.
+            // The arrival has no result yet, so the migration is half done. This branch is skipped
+            // if the target is online and has no result for the resource: its probe will decide.
             if (activeTarget.isPresent()) {
                 recorder.add(resource, activeTarget.get(), /* failed= */ false);
-                if (node.online) {
+                if (here.online) {
                     Node to = activeTarget.get().node;
                     activity.halfDone =
-                            Optional.of(new MigrationAttempt(node.node, to, departure.began()));
+                            Optional.of(new MigrationAttempt(here.node, to, departure.began()));
                 }
             } else if (!sourceActed) {
                 giveUpMigrating();
@@ -127,14 +130,14 @@ final class MigrationReader {
             online(target).ifPresent(it -> recorder.add(resource, it, /* failed= */ false));
         } else if (!actedSince(source, departure)) {
             // The source has not run a stop since, so it still needs one.
-            activity.leftovers.addFirst(node.node);
+            activity.leftovers.addFirst(here.node);
         }
     }
 
     /// Reads a failed `migrate_from`. The resource may run on both ends, unless the source has newer results or has yet to
     /// be probed.
     void readFailedArrival(HistoryEntry arrival) {
-        var route = arrival.route().filter(it -> node.node.name().isSame(it.target().value()));
+        var route = arrival.route().filter(it -> here.node.name().isSame(it.target().value()));
         if (route.isEmpty()) return;
         String source = route.get().source().value();
 
@@ -149,7 +152,7 @@ final class MigrationReader {
 
     private Optional<HistoryEntry> arrival(HistoryEntry departure, MigrationRoute route) {
         return status.arrival(name(), route)
-                .filter(it -> !comparesAges || HistoryOrder.compareAcrossNodes(it, departure) >= 0);
+                .filter(it -> !matchesHalves || HistoryOrder.compareAcrossNodes(it, departure) >= 0);
     }
 
     /// Whether an operation other than a monitor was run there after this entry.
@@ -158,7 +161,7 @@ final class MigrationReader {
                 .filter(other ->
                         switch (other.task()) {
                             case Task.START, Task.MIGRATE_TO, Task.MIGRATE_FROM -> true;
-                            case Task.STOP -> !comparesAges || !other.isPending();
+                            case Task.STOP -> !matchesHalves || !other.isPending();
                             default -> false;
                         })
                 .anyMatch(other -> other != entry && HistoryOrder.isNewer(other, entry));

@@ -36,10 +36,11 @@ final class PlacementRemedies {
     }
 
     /// Proposes remedies that make the resource prefer `node` to a rival node with the score `other`. If the resource runs
-    /// on `node`, they are a pin, or a stickiness 100 points above that score. Otherwise they are a move, or a pin.
+    /// on `node`, they are a stickiness 100 points above that score, or a pin if the goal names a node. Otherwise they are
+    /// a move, or a pin.
     Stream<Remedy> prefer(String resource, NodeName node, Score other) {
-        var now = plan.outcomes(resource).stream().flatMap(it -> it.before().stream()).toList();
-        if (now.contains(node))
+        var currentNodes = plan.outcomes(resource).stream().flatMap(it -> it.before().stream()).toList();
+        if (currentNodes.contains(node))
             return Stream.concat(
                     when(
                             goal instanceof Goal.RunsOn,
@@ -50,18 +51,18 @@ final class PlacementRemedies {
                             Score.of(Math.max(0, other.points()) + 100L).toString(),
                             Harm.SETTING));
         return Stream.concat(
-                when(!now.isEmpty(), move(resource, node)),
-                unlessItFailsAgain(resource, node, remedies.pin(resource, node)));
+                when(!currentNodes.isEmpty(), move(resource, node)),
+                withCaveatAfterFailure(resource, node, remedies.pin(resource, node)));
     }
 
     Stream<Remedy> move(String resource, NodeName node) {
-        return unlessItFailsAgain(
+        return withCaveatAfterFailure(
                 resource, node, remedies.move(resource, node, canMigrate(resource)));
     }
 
     /// Adds a condition to the moves after a failed migration, because a simulation can't show whether it would fail again.
-    /// Until a migration has succeeded, the cause may also apply to other targets.
-    private Stream<Remedy> unlessItFailsAgain(
+    /// The condition names the failure on this target or, if no migration has succeeded since, a failure on another target.
+    private Stream<Remedy> withCaveatAfterFailure(
             String resource, NodeName node, Stream<Remedy> moves) {
         return plan.observation().primitives().stream()
                 .filter(it -> it.id().equals(resource))
@@ -117,20 +118,20 @@ final class PlacementRemedies {
     Stream<Remedy> makeRoom(NodeName node, Reason.Shortage lack) {
         long missing = (long) lack.needed() - lack.free();
         var used = new HashMap<NodeName, Long>();
-        var residents = new ArrayList<String>();
+        var movableVms = new ArrayList<String>();
         for (Outcome it : plan.outcomes()) {
             long need = configured.need(it.name(), lack.what());
             for (NodeName host : it.after()) used.merge(host, need, Long::sum);
             if (need >= missing
                     && it.canMigrate()
                     && it.before().contains(node)
-                    && it.after().contains(node)) residents.add(it.name());
+                    && it.after().contains(node)) movableVms.add(it.name());
         }
         Comparator<NodeName> byRoom =
                 Comparator.comparingLong(host ->
                         configured.capacity(host, lack.what()) - used.getOrDefault(host, 0L));
         var moves =
-                residents.stream()
+                movableVms.stream()
                         .sorted(Comparator.comparingLong(it -> configured.need(it, lack.what())))
                         .limit(MOST_ALIKE)
                         .flatMap(it ->
