@@ -109,8 +109,8 @@ record RequestGuard(CallerIdentifier callers) {
         }
     }
 
-    /// Identifies the caller. On a route for everybody, an excluded user counts as not signed in, and so can still sign
-    /// out, or sign in as another user.
+    /// Identifies the caller. On a route for everybody, a user without the right to see the cluster counts as not signed
+    /// in, and so can still sign out, or sign in as another user.
     private Optional<User> caller(Context context, Access access) {
         try {
             return callers.of(context);

@@ -88,9 +88,9 @@ final class HistoryOptions {
     /// Returns the past decisions from the server if one is named, and otherwise from a journal on this host.
     PastDecisions decisions(ClusterCommand command) {
         boolean isServed = !isJournalNamed() && command.access() instanceof RemoteAccess;
-        return isServed && command.connect().cluster() instanceof RemoteCluster remote
-                ? remote.past(disclosure())
-                : isJournalNamed() ? journal() : journal(command.access()::fencings);
+        if (isServed && command.connect().cluster() instanceof RemoteCluster remote)
+            return remote.past(disclosure());
+        return isJournalNamed() ? journal() : journal(command.access()::fencings);
     }
 
     /// Returns the past fencings, and prints a warning if they are unknown.

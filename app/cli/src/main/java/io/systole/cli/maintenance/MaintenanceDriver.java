@@ -91,6 +91,7 @@ final class MaintenanceDriver {
         execution.print("The cluster has changed, and the run is paused. The new plan:");
         plan.lines(options.display.display()).forEach(execution::print);
         getConsent(plan, cluster.document());
+        // The options are added to those that the run has, so its `hasCommand` stays as it is.
         new MaintenanceRequests(cluster, /* reason= */ Optional.empty())
                 .resume(plan, work.runOptions(/* hasCommand= */ false))
                 .ifPresent(MaintenanceRunCommand::fail);
@@ -102,9 +103,9 @@ final class MaintenanceDriver {
         try (var _ = new InterruptMessage(continuationMessage(), this::recordInterruptedWork)) {
             while (true) {
                 Progress progress = watcher.until(this::untilWork, deadline);
-                Optional<String> paused = MaintenanceText.unhealthy(cluster.document());
-                if (paused.isPresent()) {
-                    execution.print(paused.get());
+                Optional<String> unhealthyVms = MaintenanceText.unhealthy(cluster.document());
+                if (unhealthyVms.isPresent()) {
+                    execution.print(unhealthyVms.get());
                     return ExitCodes.UNHEALTHY;
                 }
                 if (progress instanceof Progress.Blocked(var sentence)) {
@@ -144,6 +145,7 @@ final class MaintenanceDriver {
 
     /// Runs the work and returns whether it was completed. Unfinished work is recorded in the CIB.
     private boolean runWork(NodeName host) throws InterruptedException {
+        // Clear the remark of an earlier attempt. With a reboot, `HostReboot` records the state.
         if (!work.reboots()) cluster.change(document -> MaintenanceRun.working(document, host));
         ShutdownText.note(host, cluster.view().shutdown(host)).ifPresent(execution::print);
         workedOn = Optional.of(host);

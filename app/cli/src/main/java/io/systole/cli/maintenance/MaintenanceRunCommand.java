@@ -74,13 +74,14 @@ final class MaintenanceRunCommand extends ClusterCommand {
             print(change.format.render(plan::reports));
             return ExitCodes.of(plan.verdict());
         }
-        // `HostWork.of` requires a terminal for manual work, which --no-wait never reaches.
+        // `HostWork.of` refuses manual work without a terminal. With --no-wait the command ends
+        // before any work, so it needs no terminal.
         var hostWork =
                 change.noWait.isGiven()
                         ? new HostWork(work.given(), reboot.isGiven())
                         : HostWork.of(work.given(), reboot.isGiven());
-        // The driver takes the run's lease, which shows that a command drives the run. Refuse
-        // before that, because another command may hold the lease.
+        // Refuse a second run before the driver takes the `RunLease`, which the command of the
+        // first run may hold.
         requests.objection().ifPresent(MaintenanceRunCommand::fail);
         var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, MaintenanceRun.begin(cluster.document(), names));

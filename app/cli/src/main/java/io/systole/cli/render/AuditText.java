@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// fixes, worst first.
 ///
 /// A *danger* is a risk in the present state, such as a missing quorum. A *trial* is one simulated drain, loss or return of
-/// a host, and a *problem* is an unexpected interruption in the trials.
+/// a host. A *problem* groups the harmful results of the trials (the audit's `findings`) that have the same cause.
 public final class AuditText {
     private static final int MOST_PROBLEMS = 10;
 
@@ -47,6 +47,7 @@ public final class AuditText {
             text.paragraph(
                     "Not known to run, or about to stop: %s. See `systole simulate FILE --why %s`."
                             .formatted(NameList.and(audit.down()), audit.down().getFirst()));
+        // Leave a blank line before the table, unless the one after the dangers is right above.
         if (dangers.isEmpty() || !audit.absent().isEmpty() || !audit.down().isEmpty())
             text.verbatim("\n");
         text.verbatim(table(audit, audit.policy()));
@@ -92,17 +93,16 @@ public final class AuditText {
     /// Returns how many unexpected outages (`surprises`) the policy `continuity` would prevent; 0 if more resources could
     /// not leave their host (`stays`) under it.
     private static int prevented(Audit audit) {
-        return count(audit, Policy.CONTINUITY, EventImpact::stays)
-                        > count(audit, audit.policy(), EventImpact::stays)
-                ? 0
-                : count(audit, audit.policy(), EventImpact::surprises)
-                        - count(audit, Policy.CONTINUITY, EventImpact::surprises);
+        if (count(audit, Policy.CONTINUITY, EventImpact::stays)
+                > count(audit, audit.policy(), EventImpact::stays)) return 0;
+        return count(audit, audit.policy(), EventImpact::surprises)
+                - count(audit, Policy.CONTINUITY, EventImpact::surprises);
     }
 
-    private static int count(Audit audit, Policy policy, Function<EventImpact, List<?>> what) {
+    private static int count(Audit audit, Policy policy, Function<EventImpact, List<?>> items) {
         return audit.trials().stream()
                 .filter(it -> it.policy() == policy)
-                .mapToInt(it -> what.apply(it).size())
+                .mapToInt(it -> items.apply(it).size())
                 .sum();
     }
 

@@ -51,6 +51,7 @@ record Timeline(ReviewSentences words, Review review) {
                     WIDTH);
         }
 
+        /// Returns the x coordinate at which the gap ends; the right edge if the interruption has not ended.
         int end(PastInterruption it) {
             return it.end()
                     .map(end ->

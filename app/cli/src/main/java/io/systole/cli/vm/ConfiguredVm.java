@@ -66,7 +66,8 @@ record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, Definit
         return Kind.of(guest.kind());
     }
 
-    /// Returns libvirt's XML of the domain on the VM's host; empty if the VM does not run, or libvirt does not know it.
+    /// Returns libvirt's XML of the domain on the VM's host; empty if the VM does not run, libvirt does not know it, or its
+    /// kind does not support `edit --from-guest` (`ADOPTED_DEVICES`).
     Optional<Definition> dump(TargetHosts hosts, Verb verb, String domain) {
         return host.filter(_ -> guest.kind().has(GuestCapability.ADOPTED_DEVICES))
                 .map(it -> hosts.attempt(it, new Call(verb, domain)))

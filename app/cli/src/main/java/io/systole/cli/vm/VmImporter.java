@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 /// definitions to the hosts and disables autostart. Only then does it create the resources, because a resource agent can't see a
 /// guest without its definition.
 final class VmImporter {
+    /// The end of the message if a step fails before the CIB is changed.
     private static final String REPEAT =
             "The cluster is unchanged. Repeat the command to continue.";
 
@@ -113,6 +114,11 @@ final class VmImporter {
                             .formatted(name));
         if (!choices.isStopped()) domains.requireKnownState(domain);
         candidates.add(new Candidate(name, found, domains.host(domain), domains.guest(domain)));
+        addRemarks(name, domain, found);
+        planDisablingOfAutostarts(domain);
+    }
+
+    private void addRemarks(String name, String domain, Found found) {
         remarks.addAll(DefinitionLoader.warnings(name, found.definition()));
         if (!found.definition().canMigrate())
             remarks.add(
@@ -131,6 +137,10 @@ final class VmImporter {
                                                 it.host(),
                                                 domain,
                                                 LibvirtTakeover.OWN_DEFINITION_RISK)));
+    }
+
+    /// An autostart must be disabled, because it would start the guest outside the control of the cluster.
+    private void planDisablingOfAutostarts(String domain) {
         domains.about(domain, Fact.AUTOSTART)
                 .forEach(it -> {
                     remarks.add(
@@ -293,6 +303,7 @@ final class VmImporter {
 
                     @Override
                     public void afterChange() throws InterruptedException {
+                        // Complete any `systole remove` that was left unfinished.
                         histories.endRelease();
                         takeover.finish("The VM is in the cluster. Do not use that definition.");
                     }

@@ -45,7 +45,8 @@ public sealed interface CopyChoice {
                         .max(
                                 Comparator.comparingLong(
                                         it -> it.copy.version().orElseThrow().number()));
-        // A copy is versioned if Systole has written its content. Any other was edited by hand.
+        // A copy is versioned if the newest one supersedes it. That holds for every copy whose
+        // content Systole has written, including the newest itself. Any other was edited by hand.
         Predicate<Chosen> isVersioned =
                 it -> newest.filter(best -> best.copy.supersedes(it.copy)).isPresent();
         Optional<Chosen> candidate =
@@ -56,16 +57,16 @@ public sealed interface CopyChoice {
                                 .flatMap(own -> isVersioned.test(own) ? newest : Optional.of(own));
         if (candidate.isEmpty()) return new None();
         Chosen chosen = candidate.get();
-        // A version that the CIB does not know may name an image that the guest has abandoned.
         Predicate<Chosen> isRecorded =
                 it -> current.isPresent() && it.copy.version().equals(current);
-        // So if the VM's host has the version that the CIB names, only an operator may replace it.
+        // Only an operator may replace the recorded version on the VM's host, because a version
+        // that the CIB does not know may name an image that the guest has abandoned.
         Chosen onVmHost = all.getFirst();
         if (named.isEmpty()
                 && isRecorded.test(onVmHost)
                 && !onVmHost.copy.digest().equals(chosen.copy.digest()))
             return new Conflict(onVmHost.host, chosen.host);
-        // An older version may replace the newest only if the CIB names it.
+        // The operator may choose an older version than the newest only if the CIB names it.
         if (isVersioned.test(chosen)
                 && !isRecorded.test(chosen)
                 && !chosen.copy.digest().equals(newest.orElseThrow().copy.digest()))

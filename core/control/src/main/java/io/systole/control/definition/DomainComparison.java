@@ -28,15 +28,15 @@ public final class DomainComparison {
     private final List<Pair> pairs = new ArrayList<>();
 
     DomainComparison(Element defined, Element used) {
-        for (String name : DEVICES) devices(name, defined, used);
-        memory(defined, used);
+        for (String name : DEVICES) compareDevices(name, defined, used);
+        compareMemory(defined, used);
         String cpus = DomainXml.cpus(defined);
         if (!cpus.equals(DomainXml.cpus(used)))
             add(
                     Kind.HARDWARE,
                     "cpus",
-                    cpus(cpus),
-                    cpus(DomainXml.cpus(used)),
+                    describeCpus(cpus),
+                    describeCpus(DomainXml.cpus(used)),
                     defined.child("vcpu"),
                     used.child("vcpu"));
     }
@@ -95,7 +95,7 @@ public final class DomainComparison {
 
     /// Compares the devices of one kind. A defined device without an identity, such as an interface without a MAC address,
     /// matches any device of the guest that is still unmatched.
-    private void devices(String name, Element defined, Element used) {
+    private void compareDevices(String name, Element defined, Element used) {
         var unmatched = new ArrayList<>(DomainXml.below(used, "devices", name).toList());
         // Devices with an identity are matched first, so that no other device takes their match.
         var all =
@@ -109,6 +109,7 @@ public final class DomainComparison {
                             .filter(it -> identity.isEmpty() || identity(it).equals(identity))
                             .findFirst();
             match.ifPresent(unmatched::remove);
+            // A device of any kind may be missing if its source has `startupPolicy=optional`.
             if (match.isPresent()) compare(device, match.get());
             else if (!new DomainDisk(device).isOptional())
                 add(Kind.HARDWARE, key(device), label(device), "", Optional.of(device), match);
@@ -168,30 +169,30 @@ public final class DomainComparison {
 
     /// Compares the maximum memory, and then the current memory. It is no difference if a guest currently has its maximum:
     /// that is the case until its balloon driver has started, and forever if it has no such driver.
-    private void memory(Element defined, Element used) {
-        long most = size(used, "memory", 0);
-        long definedMost = size(defined, "memory", 0);
-        long now = size(used, "currentMemory", most);
-        long definedNow = size(defined, "currentMemory", definedMost);
-        if (Math.abs(most - definedMost) >= ALIGNMENT)
+    private void compareMemory(Element defined, Element used) {
+        long usedMaximum = size(used, "memory", 0);
+        long definedMaximum = size(defined, "memory", 0);
+        long usedCurrent = size(used, "currentMemory", usedMaximum);
+        long definedCurrent = size(defined, "currentMemory", definedMaximum);
+        if (Math.abs(usedMaximum - definedMaximum) >= ALIGNMENT)
             add(
                     Kind.HARDWARE,
                     "memory",
-                    memory(definedMost),
-                    memory(most),
+                    describeMemory(definedMaximum),
+                    describeMemory(usedMaximum),
                     defined.child("memory"),
                     used.child("memory"));
-        else if (Math.abs(now - definedNow) >= ALIGNMENT && now != most)
+        else if (Math.abs(usedCurrent - definedCurrent) >= ALIGNMENT && usedCurrent != usedMaximum)
             add(
                     Kind.HARDWARE,
                     "memory",
-                    memory(definedNow),
-                    memory(now),
+                    describeMemory(definedCurrent),
+                    describeMemory(usedCurrent),
                     defined.child("memory"),
                     used.child("memory"));
     }
 
-    private static String cpus(String count) {
+    private static String describeCpus(String count) {
         return count + (count.equals("1") ? " CPU" : " CPUs");
     }
 
@@ -199,7 +200,7 @@ public final class DomainComparison {
         return domain.child(name).map(it -> DomainXml.bytes(it).orElse(fallback)).orElse(fallback);
     }
 
-    private static String memory(long bytes) {
+    private static String describeMemory(long bytes) {
         return (bytes >> 20) + " MiB of memory";
     }
 

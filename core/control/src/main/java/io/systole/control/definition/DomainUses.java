@@ -23,7 +23,7 @@ final class DomainUses {
         this.uuid = uuid;
         domain.children("devices").flatMap(it -> it.children().stream()).forEach(this::device);
         domain.children("os").forEach(os -> boot(os, name, domain.child("bootloader").isPresent()));
-        // The state files are the TPM state and the UEFI variables.
+        // Not every hypervisor keeps TPM state and UEFI variables in files.
         if (!DomainXml.mayHaveState(domain)) uses.removeIf(HostUse::isState);
         processor(domain);
         if (domain.child("launchSecurity").isPresent())
@@ -99,6 +99,7 @@ final class DomainUses {
                 else if (type.equals("pipe") || value(device, "source", "mode").equals("connect"))
                     noteIfHasPath(device);
             }
+            // libvirt copies shared memory to the target only for the role `master`.
             case "shmem" -> {
                 if (!device.attribute("role", "").equals("master"))
                     obstacle(Kind.SETTING, "memory that it shares with its host (<shmem>)");
@@ -111,6 +112,7 @@ final class DomainUses {
             case "graphics" -> {
                 if (value(device, "gl", "enable").equals("yes")) obstacle(Kind.POSSIBLE, "OpenGL");
             }
+            // Every host has the kernel's random devices.
             case "rng" -> {
                 if (device.children("backend")
                         .noneMatch(it -> it.text().strip().matches("/dev/u?random")))
@@ -135,7 +137,8 @@ final class DomainUses {
                 .forEach(it -> unchecked.add("the libvirt secret " + it));
     }
 
-    /// Records an element as unchecked if it contains a path.
+    /// Records an element as unchecked if it contains a path. `<target>` and `<alias>` describe the guest's side, and are
+    /// skipped.
     private void noteIfHasPath(Element element) {
         element.selfAndDescendants()
                 .filter(it -> !it.name().matches("target|alias"))

@@ -96,6 +96,7 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
                         orderings.add(ordering(order, pair));
                 }
                 case ColocationDefinition it -> {
+                    // In each pair, `then` is the dependent, and `first` is the primary.
                     for (Pair pair : pairs(it, sets(it, "with-rsc", "rsc", aliases)))
                         colocations.add(
                                 new Colocation(
@@ -157,20 +158,20 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
     }
 
     /// Returns the sets of a constraint, with tags and templates expanded. A constraint without sets counts as two sets, one for
-    /// each side.
+    /// each of the two attributes. These are not sequential, because a tag does not relate its members to each other.
     private static List<ResourceSet> sets(
             ConstraintDefinition constraint,
-            String first,
-            String then,
+            String firstAttribute,
+            String thenAttribute,
             Map<String, List<String>> aliases) {
-        // The sets of a colocation are written the other way round: the last one comes first.
+        // A colocation lists each set before its primary, but `pairs` expects the primary first.
         var sets =
                 new ArrayList<>(
                         constraint instanceof ColocationDefinition
                                 ? constraint.sets().reversed()
                                 : constraint.sets());
         if (sets.isEmpty())
-            for (String side : List.of(first, then))
+            for (String side : List.of(firstAttribute, thenAttribute))
                 sets.add(
                         new ResourceSet(
                                 Map.of("sequential", "false"),

@@ -44,10 +44,11 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
             throws InterruptedException {
         ClusterView view = cluster.view();
         Optional<String> activity = activity(view);
-        Optional<String> reported = Optional.empty();
+        Optional<String> lastReported = Optional.empty();
         Instant unchangedSince = cluster.now();
         while (true) {
             boolean hasLasted = cluster.now().isAfter(unchangedSince.plus(CONFIRMATION));
+            // What is awaited is the activity in the CIB or, if there is none, the DC.
             Optional<String> awaited = activity;
             if (activity.isEmpty() && hasLasted) {
                 NodeName dc = CibValues.dc(view.document()).orElseThrow();
@@ -62,17 +63,17 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
             }
             if (awaited.isPresent() && !cluster.now().isBefore(deadline))
                 return new IdleWait(/* atRest= */ false, awaited, List.of());
-            if (hasLasted && !awaited.equals(reported)) {
+            if (hasLasted && !awaited.equals(lastReported)) {
                 awaited.ifPresent(listener);
-                reported = awaited;
+                lastReported = awaited;
             }
             cluster.pause();
             ClusterView next = cluster.view();
-            Optional<String> present =
+            Optional<String> nextActivity =
                     next.snapshot().equals(view.snapshot()) ? activity : activity(next);
-            if (!present.equals(activity)) unchangedSince = cluster.now();
+            if (!nextActivity.equals(activity)) unchangedSince = cluster.now();
             view = next;
-            activity = present;
+            activity = nextActivity;
         }
         return new IdleWait(
                 /* atRest= */ true,
@@ -86,6 +87,7 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
             return Optional.of("Waiting: " + HostStateText.NOT_JOINED + ".");
         if (isElecting(view.snapshot()))
             return Optional.of("Waiting for the hosts to elect a DC, and to join it.");
+        // `WaitingText` is empty only during the probes for a migration that may still be copying.
         if (!view.isSettled())
             return WaitingText.of(view)
                     .or(() -> Optional.of("Waiting for the probes after a migration."));
@@ -114,13 +116,11 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
                 cluster.clusterNodes().stream()
                         .filter(it -> CibValues.isOnline(document, it))
                         .toList();
+        Predicate<NodeName> lacksVote =
+                host -> cluster.votes().filter(votes -> !votes.has(host)).isPresent();
         return CibValues.dc(document).filter(online::contains).isEmpty()
                 || online.stream()
-                        .anyMatch(it ->
-                                !CibValues.hasJoined(document, it)
-                                        || cluster.votes()
-                                                .filter(votes -> !votes.has(it))
-                                                .isPresent());
+                        .anyMatch(it -> !CibValues.hasJoined(document, it) || lacksVote.test(it));
     }
 
     /// Describes the next attempt at a failed migration, if there will be one. A migration is repeated after its backoff only if

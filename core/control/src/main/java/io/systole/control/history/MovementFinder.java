@@ -44,14 +44,12 @@ final class MovementFinder {
         var arrivals = new ArrayList<>(all(Task.MIGRATE_FROM));
         for (PastOperation departure : all(Task.MIGRATE_TO)) {
             Optional<PastOperation> arrival = on(departure.target(), arrivals);
-            Result result =
-                    departure.hasSucceeded()
-                            ? arrival.map(it -> result(departure, it))
-                                    .orElseGet(Result.Unfinished::new)
-                            : result(departure, departure);
+            Result result;
             // A successful arrival counts, whatever the source has reported.
             if (arrival.filter(PastOperation::hasSucceeded).isPresent())
                 result = new Result.Done(took(departure, arrival.get()), arrival.get().pause());
+            else if (!departure.hasSucceeded()) result = result(departure, departure);
+            else result = arrival.map(it -> result(departure, it)).orElseGet(Result.Unfinished::new);
             add(
                     Manner.MIGRATED,
                     Optional.of(departure.host()),

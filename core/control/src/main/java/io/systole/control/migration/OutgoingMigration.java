@@ -123,18 +123,20 @@ final class OutgoingMigration {
 
     /// Processes a changed CIB.
     ///
-    /// @param earlier the work for which earlier attempts have been aborted
+    /// @param earlier the work for which earlier attempts have been aborted. Only a fencing may abort any number of
+    ///     attempts
     void changed(Snapshot now, List<UrgentWork> earlier) {
         var running = now.observe().runningMigration(resource());
         var obstacle = now.observe().abortObstacle(resource(), migration.source());
+        boolean hasObstacleBesidesLeaving =
+                obstacle.filter(it -> it != RunningMigration.Obstacle.SOURCE_LEAVES).isPresent();
         // An abort makes `migrate_to` fail. That is harmless only if the same DC still waits for
         // the result, and then probes for the VM by the policy `continuity`.
         mayEndAtTimeout =
                 AbortPolicy.hasSameDc(before, now)
                         && wasPlannedByContinuity
                         && (isHidden(now) || running.isPresent())
-                        && obstacle.filter(it -> it != RunningMigration.Obstacle.SOURCE_LEAVES)
-                                .isEmpty();
+                        && !hasObstacleBesidesLeaving;
         mayAbort = mayEndAtTimeout && obstacle.isEmpty();
         // A shutdown of the source is an obstacle, and brings a deadline that may come earlier.
         running.map(RunningMigration::timeout)
@@ -222,8 +224,8 @@ final class OutgoingMigration {
 
     private AbortReason tooBusy(Hypervisor.Copying job) {
         String speed = guest.parameters().getOrDefault("migration_speed", "0");
-        return new AbortReason.NeedsPause(
-                job.pause(), migration.maxPause(), LenientParser.atLeast(speed, 0) > 0);
+        boolean isSpeedLimited = LenientParser.atLeast(speed, 0) > 0;
+        return new AbortReason.NeedsPause(job.pause(), migration.maxPause(), isSpeedLimited);
     }
 
     /// Returns a reason to abort if the timeout is near, unless the migration should end with [#GRACE] to spare.

@@ -80,23 +80,17 @@ public final class VmFindings {
             Map<NodeName, List<PrecheckResult>> results, Element document) {
         if (results.isEmpty()) return List.of();
         var active = ActiveOnHost.in(document);
-        // The host on which each VM runs.
-        var homes = new HashMap<String, NodeName>();
+        var hostByVm = new HashMap<String, NodeName>();
         for (NodeName host : CibValues.hosts(document).keySet())
-            for (String vm : active.on(host)) homes.putIfAbsent(vm, host);
+            for (String vm : active.on(host)) hostByVm.putIfAbsent(vm, host);
         var found = new ArrayList<VmFinding>();
         // By VM, the first defect that each host has reported for it.
         var defects = new LinkedHashMap<String, Map<NodeName, HostFact.Unfit>>();
         results.forEach((host, all) -> {
-            // By VM, the name of its domain if that differs from the resource id.
-            var domains = new HashMap<String, String>();
-            for (PrecheckResult result : all)
-                if (result instanceof PrecheckResult.Defined(var vm, _, var domain)
-                        && !domain.isEmpty()
-                        && !domain.equals(vm)) domains.put(vm, domain);
+            Map<String, String> domains = differingDomainNames(all);
             for (PrecheckResult result : all) {
                 if (result instanceof PrecheckResult.Found(var vm, var kind, var subject)
-                        && applies(kind, homes.getOrDefault(vm, host).equals(host)))
+                        && applies(kind, hostByVm.getOrDefault(vm, host).equals(host)))
                     found.add(
                             new VmFinding(
                                     vm,
@@ -118,30 +112,40 @@ public final class VmFindings {
                         .filter(it -> CibValues.isOnline(document, it))
                         .toList();
         defects.forEach((vm, byHost) ->
-                noHostFinding(vm, Optional.ofNullable(homes.get(vm)), online, byHost)
+                noHostFinding(vm, Optional.ofNullable(hostByVm.get(vm)), online, byHost)
                         .ifPresent(found::add));
         return List.copyOf(found);
+    }
+
+    /// Returns, by VM, the name of its domain if that differs from the resource id.
+    private static Map<String, String> differingDomainNames(List<PrecheckResult> results) {
+        var domains = new HashMap<String, String>();
+        for (PrecheckResult result : results)
+            if (result instanceof PrecheckResult.Defined(var vm, _, var domain)
+                    && !domain.isEmpty()
+                    && !domain.equals(vm)) domains.put(vm, domain);
+        return domains;
     }
 
     /// Returns whether a finding counts on the host that reports it. Libvirt's own definition is a risk only where the VM
     /// does not run. Findings about the guest's state, pause or jobs count only where it runs: a host keeps the state files
     /// of a guest that has left it, and its report may be older than the departure.
     ///
-    /// @param isHome whether the VM runs on the reporting host, or nowhere
-    private static boolean applies(Kind kind, boolean isHome) {
-        if (kind == Kind.OWN_DEFINITION) return !isHome;
-        return isHome || !(kind.isOfState() || kind == Kind.PAUSED || kind == Kind.DISK_JOB);
+    /// @param isCurrentHost whether the VM runs on the reporting host, or nowhere
+    private static boolean applies(Kind kind, boolean isCurrentHost) {
+        if (kind == Kind.OWN_DEFINITION) return !isCurrentHost;
+        return isCurrentHost || !(kind.isOfState() || kind == Kind.PAUSED || kind == Kind.DISK_JOB);
     }
 
     /// Returns a finding if no other host could start the VM, because each online host but its own lacks something that the VM
     /// needs.
     private static Optional<VmFinding> noHostFinding(
             String vm,
-            Optional<NodeName> home,
+            Optional<NodeName> currentHost,
             List<NodeName> online,
             Map<NodeName, HostFact.Unfit> defects) {
         List<NodeName> others =
-                online.stream().filter(it -> !home.equals(Optional.of(it))).toList();
+                online.stream().filter(it -> !currentHost.equals(Optional.of(it))).toList();
         if (!defects.keySet().containsAll(others)) return Optional.empty();
         // The text names one defect, with all hosts that have it. If no other host is online, that
         // is the defect of any reporting host.
@@ -158,6 +162,6 @@ public final class VmFindings {
                                 defects.keySet().containsAll(online) ? "" : "other ",
                                 vm,
                                 first.describe("on " + NameList.and(alike)));
-        return Optional.of(new VmFinding(vm, home, Kind.NO_HOST, text));
+        return Optional.of(new VmFinding(vm, currentHost, Kind.NO_HOST, text));
     }
 }

@@ -52,8 +52,21 @@ public final class StatusTable {
             ClusterStatus status, ClusterView view, AnsiColors colors, Display display) {
         var vmRows = status.vms().stream().map(it -> VmRow.of(it, status)).toList();
         var table = new StatusTable(view, status.hosts(), vmRows, colors);
-        // The notes below the tables. A VM in doubt is explained in its own row.
-        var lines = table.obstacles(/* withDoubts= */ false);
+        List<String> notes = table.notes(status);
+        return new WrappedText(display)
+                .lines(status.protection().sentence())
+                .verbatim(
+                        "\n"
+                                + String.join("\n", table.rows(status.resources(), status.loads()))
+                                + "\n")
+                .lines(String.join("\n", notes))
+                .toString();
+    }
+
+    /// Returns the notes below the tables.
+    private List<String> notes(ClusterStatus status) {
+        // A VM in doubt is explained in its own row.
+        var lines = obstacles(/* withDoubts= */ false);
         MaintenanceText.summary(view.snapshot()).ifPresent(lines::add);
         // The notes leave out what the protection verdict in the first line says already.
         MaintenanceText.next(view.snapshot())
@@ -75,26 +88,19 @@ public final class StatusTable {
         status.failures().forEach(failure -> lines.add(failure.sentence()));
         EditedDefinitions.reminder(view.document()).ifPresent(lines::add);
         ResourceRelease.reminder(view.document()).ifPresent(lines::add);
-        // The pins of a group appear in each of its members.
+        // Each member of a group repeats the pins (`wishes`) of the group.
         status.resources().stream()
                 .flatMap(resource ->
                         resource.wishes().stream()
                                 .map(pin ->
                                         pin.describe(resource.group().orElse(resource.id()))
-                                                + elsewhere(resource, pin)))
+                                                + remarkIfOffItsPin(resource, pin)))
                 .distinct()
                 .forEach(pin -> lines.add(pin + "."));
-        return new WrappedText(display)
-                .lines(status.protection().sentence())
-                .verbatim(
-                        "\n"
-                                + String.join("\n", table.rows(status.resources(), status.loads()))
-                                + "\n")
-                .lines(String.join("\n", lines))
-                .toString();
+        return lines;
     }
 
-    private static String elsewhere(PlacedResource resource, PlacementPin pin) {
+    private static String remarkIfOffItsPin(PlacedResource resource, PlacementPin pin) {
         return resource.host()
                 .filter(host -> pin.kind() == PlacementPin.Kind.PIN && !host.equals(pin.host()))
                 .map(host -> ", but is on " + host)
@@ -205,14 +211,7 @@ public final class StatusTable {
         alike.forEach((key, members) ->
                 rows.add(
                         List.of(
-                                key.whole()
-                                        + (members.getFirst().group().isEmpty()
-                                                ? ""
-                                                : members.stream()
-                                                        .map(PlacedResource::id)
-                                                        .collect(
-                                                                Collectors.joining(
-                                                                        ", ", " (", ")"))),
+                                key.whole() + memberList(members),
                                 key.hosts().isEmpty()
                                         ? "–"
                                         : key.hosts().stream()
@@ -220,6 +219,12 @@ public final class StatusTable {
                                                 .collect(Collectors.joining(" ")),
                                 state(VmRow.of(members.getFirst())))));
         return ("\n" + Columns.of(rows)).lines().toList();
+    }
+
+    /// Returns the members in parentheses, or nothing for a resource outside a group.
+    private static String memberList(List<PlacedResource> members) {
+        if (members.getFirst().group().isEmpty()) return "";
+        return members.stream().map(PlacedResource::id).collect(Collectors.joining(", ", " (", ")"));
     }
 
     private String state(VmRow vm) {

@@ -76,7 +76,7 @@ public final class CopyRepairer {
     private Instant scannedAt = Instant.EPOCH;
     private List<CopyReport> lastReports = List.of();
 
-    /// The reports of the first scan: what this host has brought along from before its boot.
+    /// The reports of the first scan. A copy that they show may date from before this host's boot.
     private @Nullable List<CopyReport> firstReports;
 
     private String fetchError = "";
@@ -157,6 +157,25 @@ public final class CopyRepairer {
         reports.values().stream()
                 .filter(it -> !it.needsFetch())
                 .forEach(it -> attempts.remove(it.vm()));
+        fetchDue(reports);
+        findings =
+                reports.values().stream()
+                        .filter(it -> it.state() == State.EDITED)
+                        .<PrecheckResult>map(it ->
+                                new PrecheckResult.Found(it.vm(), VmFinding.Kind.COPY_EDITED, ""))
+                        .toList();
+        List<String> lacking =
+                reports.values().stream()
+                        .filter(it -> it.needsFetch() && blocksStart(it.state()))
+                        .map(CopyReport::vm)
+                        .toList();
+        if (!lacking.isEmpty())
+            errors.add("that of %s: %s".formatted(NameList.and(lacking), fetchError));
+        if (!errors.isEmpty()) throw new IOException(errors.getFirst());
+    }
+
+    /// Fetches the copies that are due, and replaces their entries in `reports` by the results.
+    private void fetchDue(Map<String, CopyReport> reports) throws IOException {
         List<NodeName> peers = writer.peers();
         List<CopyReport> due = reports.values().stream().filter(it -> isDue(it, peers)).toList();
         due.forEach(it ->
@@ -175,24 +194,11 @@ public final class CopyRepairer {
             cleanUpRepaired(
                     fetched.stream().filter(it -> !it.needsFetch()).map(CopyReport::vm).toList());
         }
-        findings =
-                reports.values().stream()
-                        .filter(it -> it.state() == State.EDITED)
-                        .<PrecheckResult>map(it ->
-                                new PrecheckResult.Found(it.vm(), VmFinding.Kind.COPY_EDITED, ""))
-                        .toList();
-        List<String> lacking =
-                reports.values().stream()
-                        .filter(it -> it.needsFetch() && blocksStart(it.state()))
-                        .map(CopyReport::vm)
-                        .toList();
-        if (!lacking.isEmpty())
-            errors.add("that of %s: %s".formatted(NameList.and(lacking), fetchError));
-        if (!errors.isEmpty()) throw new IOException(errors.getFirst());
     }
 
     /// Records a scan in the CIB, and returns why any newer copy could not be recorded.
     private List<String> recordScan(List<CopyReport> reports) throws IOException {
+        // The first scan counts as its own predecessor, so its newer copies are recorded at once.
         if (firstReports == null) firstReports = lastReports = reports;
         var recordable = new ArrayList<CopyReport>();
         var outdated = new HashMap<String, List<OutdatedDisk>>();
@@ -234,15 +240,14 @@ public final class CopyRepairer {
         return state == State.MISSING || state == State.OLDER;
     }
 
-    /// Whether to fetch the copy now: it needs a fetch, and none was tried, or the circumstances of the last one have
-    /// changed, or the pause after it is over.
     private boolean isDue(CopyReport report, List<NodeName> peers) {
         Attempt last = attempts.get(report.vm());
-        return report.needsFetch()
-                && (last == null
-                        || !last.equals(
-                                new Attempt(version(report.vm()), report.state(), peers, last.at))
-                        || !isWithin(blocksStart(report.state()) ? RETRY : RARE_RETRY, last.at));
+        if (!report.needsFetch()) return false;
+        if (last == null) return true;
+        boolean hasSameCircumstances =
+                last.equals(new Attempt(version(report.vm()), report.state(), peers, last.at));
+        return !hasSameCircumstances
+                || !isWithin(blocksStart(report.state()) ? RETRY : RARE_RETRY, last.at);
     }
 
     /// Records the reports in the CIB. A report counts only for the version with which the copy was compared.

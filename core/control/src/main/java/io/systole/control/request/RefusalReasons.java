@@ -53,9 +53,9 @@ final class RefusalReasons {
 
     /// For a relocation, returns why the resource would not start on this host after its stop, or would not stay there.
     static Optional<String> whyNotStartedOn(ChangePlan plan, String resource, NodeName host) {
-        Snapshot down = RequestedStop.down(plan.after(), resource);
-        return whyNotThere(down, resource, host)
-                .or(() -> whyNotStaying(down.afterTransition(), resource, host));
+        Snapshot afterStop = RequestedStop.down(plan.after(), resource);
+        return whyNotThere(afterStop, resource, host)
+                .or(() -> whyNotStaying(afterStop.afterTransition(), resource, host));
     }
 
     /// Returns why a moved resource would leave its new host as soon as the move's temporary location rule is removed.

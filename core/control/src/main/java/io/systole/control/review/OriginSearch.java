@@ -65,8 +65,9 @@ record OriginSearch(
                 triggerOfCause(cause, reasons, name, host), name, host, rules);
     }
 
-    /// Returns the resource's latest failure. If the cause lies elsewhere, returns the failure of a resource that it needs.
-    /// That resource must not have been stopped since it failed, which `IN_DOUBT` means here.
+    /// Returns the failure behind the cause. If the resource has failed or lost its host, that is its own latest failure.
+    /// If it is moved or can't run, that is the first failure among the reasons whose resource has not been stopped since
+    /// (`IN_DOUBT`).
     private Optional<Reason.Failure> failure(
             List<Reason> reasons, String resource, InterruptionCause cause) {
         var all =
@@ -95,6 +96,7 @@ record OriginSearch(
 
     private InterruptionTrigger triggerOfCause(
             InterruptionCause cause, List<Reason> reasons, String resource, NodeName host) {
+        // A host that is still a member has not vanished; the cluster has decided to fence it.
         if (cause == InterruptionCause.HOST_LOST)
             return histories.isMember(host)
                     ? InterruptionTrigger.HOST_FENCED
@@ -124,7 +126,7 @@ record OriginSearch(
                 .anyMatch(state ->
                         switch (state.migration()) {
                             case MigrationState.Arrived it -> it.hasMigrated();
-                            // No migration is recorded.
+                            // These states are in doubt, too, but no migration is recorded.
                             case MigrationState.PossiblyCopying _, MigrationState.Stray _ -> false;
                             case MigrationState it ->
                                     it.isInDoubt()

@@ -80,8 +80,8 @@ public record ClusterStatus(
                 new PlacedResources(view, observed, lost, migrations).all();
         List<VmFinding> findings =
                 VmFindings.of(snapshot).stream().filter(it -> it.kind().isInStatus()).toList();
-        // The protection of a status with leftover domains was lowered for them, so it is not
-        // reused.
+        // The earlier protection is not reused if it was lowered for leftover domains
+        // (`troubles`), or was computed from other findings.
         Protection protection =
                 earlier.filter(it ->
                                 view.isSettled()

@@ -59,34 +59,31 @@ public final class DomainRisk {
     /// Returns a clause about the guests whose disks no `systoled` watches, if there are any.
     static Optional<String> unwatched(Snapshot cluster) {
         var reports = cluster.reports();
-        // The hosts whose systoled does not report, or fails to inspect the guests. Only those
-        // count that run a guest whose changed devices Systole could detect.
+        Stream<NodeName> silent =
+                reports.prechecks().missed().stream()
+                        .filter(it ->
+                                it.reason() == MissedPrecheck.Reason.NO_REPORT
+                                        || it.reason() == MissedPrecheck.Reason.ENDED)
+                        .flatMap(it -> it.host().stream());
+        Stream<NodeName> failingToInspect =
+                reports.failures().stream()
+                        .filter(it -> it.task().equals(TaskFailure.GUESTS))
+                        .flatMap(it -> it.host().stream());
         List<NodeName> hosts =
-                Stream.concat(
-                                reports.prechecks().missed().stream()
-                                        .filter(it ->
-                                                it.reason() == MissedPrecheck.Reason.NO_REPORT
-                                                        || it.reason()
-                                                                == MissedPrecheck.Reason.ENDED)
-                                        .flatMap(it -> it.host().stream()),
-                                reports.failures().stream()
-                                        .filter(it -> it.task().equals(TaskFailure.GUESTS))
-                                        .flatMap(it -> it.host().stream()))
+                Stream.concat(silent, failingToInspect)
                         .distinct()
-                        .filter(host ->
-                                PrecheckPolicy.local(
-                                                PrecheckPolicy.defined(cluster, host),
-                                                cluster,
-                                                host)
-                                        .stream()
-                                        .anyMatch(it ->
-                                                it.kind().has(GuestCapability.CHANGED_DEVICES)))
+                        .filter(host -> runsWatchableGuest(cluster, host))
                         .toList();
         return hosts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         "whether the guests on %s still have the disks that their definitions name, because systoled does not watch them"
                                 .formatted(NameList.and(hosts)));
+    }
+
+    private static boolean runsWatchableGuest(Snapshot cluster, NodeName host) {
+        return PrecheckPolicy.local(PrecheckPolicy.defined(cluster, host), cluster, host).stream()
+                .anyMatch(it -> it.kind().has(GuestCapability.CHANGED_DEVICES));
     }
 
     /// Returns a clause about the running guests whose hypervisor Systole can't ask for their disks, if there are any.

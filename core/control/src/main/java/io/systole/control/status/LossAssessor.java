@@ -33,22 +33,14 @@ final class LossAssessor {
         this.snapshot = view.snapshot();
     }
 
-    /// Returns the first verdict that applies: a loss that would not be survived, a host that is off unexpectedly, hosts
-    /// with different schedulers, a drain, or else protected. A loss is *untried* if it was not simulated.
+    /// Returns the verdict, with the hosts in service whose loss the cluster would survive.
     Protection verdict() {
-        var hostLosses = cluster.losses();
+        HostLosses hostLosses = cluster.losses();
         List<HostLoss> losses = hostLosses.all();
         List<NodeName> drained = cluster.drained();
         List<NodeName> mayLose =
-                losses.stream()
-                        .filter(HostLoss.Survived.class::isInstance)
-                        .map(HostLoss::host)
+                hostsOf(losses, HostLoss.Survived.class).stream()
                         .filter(host -> !drained.contains(host))
-                        .toList();
-        List<NodeName> untried =
-                losses.stream()
-                        .filter(HostLoss.Untried.class::isInstance)
-                        .map(HostLoss::host)
                         .toList();
         // Hosts that are off unexpectedly: without a drain, or after a fencing.
         List<NodeName> missing =
@@ -56,34 +48,47 @@ final class LossAssessor {
                         host.state() == HostStatus.State.OFF
                                 && (host.drain().isEmpty()
                                         || snapshot.fencing(host.name()).isPresent()));
-        // During a drain the cluster is expected to lack reserves, so of the predicted losses only
-        // a host that can't be fenced is reported.
-        boolean isOnlyDrained = missing.isEmpty() && !drained.isEmpty();
+        boolean isPlannedMaintenance = missing.isEmpty() && !drained.isEmpty();
+        // During maintenance the cluster is expected to lack reserves, so of the predicted losses
+        // only a host that can't be fenced is reported.
         Optional<Protection> risk =
                 losses.stream()
-                        .filter(loss -> !isOnlyDrained || loss instanceof HostLoss.NotFenced)
+                        .filter(loss -> !isPlannedMaintenance || loss instanceof HostLoss.NotFenced)
                         .flatMap(loss -> risk(loss, missing).stream())
                         .findFirst();
         if (risk.isPresent()) return risk.get().withMayLose(mayLose);
         if (!missing.isEmpty())
             return atRisk(absence(missing), switchOn(missing)).withMayLose(mayLose);
+        List<NodeName> notSimulated = hostsOf(losses, HostLoss.Untried.class);
+        if (isPlannedMaintenance) {
+            // A host whose loss was not simulated may still be dispensable.
+            boolean needsAllOthers = mayLose.isEmpty() && drained.containsAll(notSimulated);
+            return inMaintenance(drained, needsAllOthers).withMayLose(mayLose);
+        }
         Optional<Protection> mixed = MixedSchedulers.of(snapshot);
-        if (mixed.isPresent() && !isOnlyDrained) return mixed.get().withMayLose(mayLose);
-        if (isOnlyDrained)
-            return inMaintenance(
-                            drained,
-                            /* canLoseNoOther= */ mayLose.isEmpty() && drained.containsAll(untried))
-                    .withMayLose(mayLose);
+        if (mixed.isPresent()) return mixed.get().withMayLose(mayLose);
+        return protectedVerdict(hostLosses, mayLose, notSimulated);
+    }
+
+    private static List<NodeName> hostsOf(List<HostLoss> losses, Class<? extends HostLoss> kind) {
+        return losses.stream().filter(kind::isInstance).map(HostLoss::host).toList();
+    }
+
+    /// Returns the verdict "protected", with a clause for each thing that could not be verified.
+    private Protection protectedVerdict(
+            HostLosses hostLosses, List<NodeName> mayLose, List<NodeName> notSimulated) {
         var unknown = new ArrayList<>(hostLosses.unknown());
         if (snapshot.reports().fenceHistory().whyUnknown().isPresent())
             unknown.add("whether a fencing has failed, because the fencing history can't be read");
-        if (!untried.isEmpty())
+        if (!notSimulated.isEmpty())
             unknown.add(
                     "whether all would fit without "
-                            + NameList.and(untried)
+                            + NameList.and(notSimulated)
                             + (view.isSettled()
                                     ? ", because only the fullest hosts were simulated (`systole audit` simulates all)"
                                     : " meanwhile"));
+        // A guest's disks may change unnoticed if no systoled watches it (`unwatched`), or if its
+        // hypervisor can't be asked at all (`unwatchable`).
         DomainRisk.unwatched(snapshot).ifPresent(unknown::add);
         DomainRisk.unwatchable(snapshot).ifPresent(unknown::add);
         List<String> unseen = cluster.resources(it -> it.state() == State.UNKNOWN);
@@ -179,8 +184,8 @@ final class LossAssessor {
 
     /// Returns the verdict while hosts are drained.
     ///
-    /// @param canLoseNoOther whether the cluster would survive the loss of no host that is still in service
-    private Protection inMaintenance(List<NodeName> drained, boolean canLoseNoOther) {
+    /// @param needsAllOthers whether the cluster needs every host that is still in service
+    private Protection inMaintenance(List<NodeName> drained, boolean needsAllOthers) {
         List<NodeName> occupied =
                 cluster.hosts(host ->
                         drained.contains(host.name())
@@ -195,7 +200,7 @@ final class LossAssessor {
                     && it.nextTry().isEmpty()
                     && !it.awaitsJob()) parts.add("%s can't leave %s".formatted(it.names(), host));
         if (!empty.isEmpty()) parts.add(subject(empty, "is", "are") + " drained");
-        if (canLoseNoOther)
+        if (needsAllOthers)
             parts.add(
                     "until %s back, the cluster can lose no other host"
                             .formatted(drained.size() == 1 ? "it is" : "they are"));

@@ -43,17 +43,7 @@ public final class WaitingText {
                                         : "."));
         String operations =
                 observed.primitives().stream()
-                        .flatMap(it ->
-                                it
-                                        .pending()
-                                        .map(pending ->
-                                                "%s of %s on %s"
-                                                                .formatted(
-                                                                        pending.task(),
-                                                                        it.id(),
-                                                                        pending.node())
-                                                        + timeout(it))
-                                        .stream())
+                        .flatMap(it -> pendingOperation(it).stream())
                         .limit(MOST_NAMED)
                         .collect(Collectors.joining(", "));
         String services =
@@ -88,6 +78,11 @@ public final class WaitingText {
                                         && !CibValues.hasLeft(cluster.document(), it))
                 || cluster.observe().primitives().stream()
                         .anyMatch(it -> it.failed() || it.doubt().isPresent());
+    }
+
+    private static Optional<String> pendingOperation(PrimitiveState state) {
+        return state.pending()
+                .map(it -> "%s of %s on %s".formatted(it.task(), state.id(), it.node()) + timeout(state));
     }
 
     private static String timeout(PrimitiveState state) {

@@ -36,7 +36,7 @@ import java.util.function.Function;
 /// @param outdated  when this view may become outdated even without a change of the CIB
 /// @param stays     resources that should leave their node, but are held there
 /// @param skippedMoves   moves that are skipped, because they would interrupt a service for a mere preference
-/// @param outlook   the forecast of the remaining work of an unsettled cluster. If it has none, everything counts as busy
+/// @param outlook   the forecast of the remaining work of an unsettled cluster. If the work is unknown, all counts as busy
 public record ClusterView(
         Snapshot snapshot,
         boolean isSettled,
@@ -190,8 +190,8 @@ public record ClusterView(
         return ShutdownSafety.of(host, others, snapshot.votes(), snapshot.quorumLoss());
     }
 
-    /// Whether `other` may be off before `host` shuts down. A host that was drained earlier keeps its permission to shut down. If
-    /// the order of two drains is unknown, each host assumes that the other goes first.
+    /// Whether `other` may be off before `host` shuts down: it is off or leaving already, or was drained first. If the
+    /// order of two drains is unknown, each host assumes that the other goes first.
     private boolean mayGoBefore(NodeName other, NodeName host) {
         Element document = document();
         if (!CibValues.isOnline(document, other) || CibValues.isShuttingDown(document, other))
@@ -220,8 +220,12 @@ public record ClusterView(
         if (!Drain.isOn(document, host)) return new HostState.Active();
 
         if (!isSettled(host)) return new HostState.Draining(List.copyOf(active));
-        // The drained host is settled. Collect what keeps it from being empty: VMs in doubt, active
-        // resources and, if nothing is active, failed resources that are unmanaged.
+        return blockedOrEmpty(host, active);
+    }
+
+    /// Returns the state of a drained host that is settled. It is blocked by VMs in doubt, by active resources and, if
+    /// nothing is active, by failed resources that are unmanaged.
+    private HostState blockedOrEmpty(NodeName host, SortedSet<String> active) {
         List<PrimitiveState> there =
                 snapshot.observe().primitives().stream()
                         .filter(it -> it.nodes().contains(host))
@@ -231,7 +235,7 @@ public record ClusterView(
             if (isInDoubtOn(host, state)) remaining.add(inDoubt(state));
         for (String resource : active)
             if (remaining.stream().noneMatch(it -> it.resource().equals(resource)))
-                remaining.add(remaining(resource, host, there));
+                remaining.add(explainStay(resource, host, there));
         if (active.isEmpty())
             for (PrimitiveState state : there)
                 if (state.failed() && !state.managed()) remaining.add(unrecovered(state.id()));
@@ -315,7 +319,7 @@ public record ClusterView(
     /// scheduler holds it.
     ///
     /// @param there the states of the primitives that are or may be active on the host
-    private HostState.Remaining remaining(
+    private HostState.Remaining explainStay(
             String resource, NodeName host, List<PrimitiveState> there) {
         String id = InstanceName.base(resource);
         Optional<PrimitiveState> state =

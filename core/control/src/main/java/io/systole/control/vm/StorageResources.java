@@ -43,7 +43,8 @@ public final class StorageResources {
         for (Element top : CibValues.entries(cluster.document(), "resources").toList())
             for (Element primitive :
                     top.selfAndDescendants().filter(it -> it.is("primitive")).toList()) {
-                // In a clone only the instances have parameters.
+                // In a clone only the instances have parameters. Constraints refer to the clone as
+                // a whole, but to a member of a plain group by its own id.
                 String instance =
                         primitive.id() + (top.is("group") || top.is("primitive") ? "" : ":0");
                 primitive
@@ -87,8 +88,8 @@ public final class StorageResources {
         devices.add(new Devices(Pattern.compile(names), resource));
     }
 
-    /// Returns a pattern for the device names of an LVM volume, or of all volumes of the group. The device mapper doubles each
-    /// hyphen in a name.
+    /// Returns a pattern for the device names of an LVM volume, or of all volumes of the group. The device mapper joins
+    /// both names with a hyphen, and doubles the hyphens within them. So `vg--a-lv` is no volume of the group `vg`.
     private static String volumes(String group, String volume) {
         return "/dev/%s/%s|/dev/(mapper/|disk/by-id/dm-name-)%s-%s"
                 .formatted(
@@ -169,7 +170,7 @@ public final class StorageResources {
         }
 
         /// Returns whether a TPM or UEFI state file is local. A file in the directory of one of the VM's disks does not count,
-        /// because it is as safe as that disk. Disks below `/dev` or directly in `/` have no such directory.
+        /// because it is as safe as that disk. The pattern excludes disks below `/dev` or directly in `/`.
         public boolean isLocal(HostUse state, Definition domain) {
             return isLocal(state.source())
                     && domain.uses().stream()

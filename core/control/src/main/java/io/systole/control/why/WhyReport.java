@@ -29,13 +29,13 @@ public record WhyReport(
     /// @param possible whether the resource could run there, and only prefers another host
     public record ComparedHost(
             NodeName name, boolean chosen, boolean possible, String score, List<String> reasons) {
-        private static ComparedHost of(NodeRating rating, OperatorReasonText words) {
+        private static ComparedHost of(NodeRating rating, OperatorReasonText reasonText) {
             return new ComparedHost(
                     rating.node(),
                     rating.chosen(),
                     rating.isPossible(),
                     rating.score().toString(),
-                    words.sentences(rating.obstacles()));
+                    reasonText.sentences(rating.obstacles()));
         }
     }
 
@@ -64,16 +64,16 @@ public record WhyReport(
 
     private static WhyReport of(AdvisedAnswer<Why> advised, Answers answers) {
         Why why = advised.answer();
-        var words = answers.words();
+        var reasonText = answers.words();
         var hosts =
                 answers.choice(why.resource()).stream()
                         .flatMap(choice -> choice.standings().stream())
-                        .map(rating -> ComparedHost.of(rating, words))
+                        .map(rating -> ComparedHost.of(rating, reasonText))
                         .toList();
         return new WhyReport(
                 why.resource(),
-                words.what(why),
-                words.sentences(why.causes()),
+                reasonText.what(why),
+                reasonText.sentences(why.causes()),
                 advised.sentences(),
                 hosts);
     }

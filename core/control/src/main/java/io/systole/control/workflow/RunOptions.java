@@ -43,10 +43,10 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
         return new RunOptions(has(document, REBOOT), has(document, WORK), has(document, COMMAND));
     }
 
-    private static boolean has(Element document, String word) {
+    private static boolean has(Element document, String key) {
         return MaintenanceRun.remaining(document).stream()
                 .flatMap(host -> RunHostState.of(document, host).stream())
-                .anyMatch(state -> state.value(word).isPresent());
+                .anyMatch(state -> state.value(key).isPresent());
     }
 
     /// Adds these options to those of the run in the CIB.
@@ -79,7 +79,8 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
                 : state;
     }
 
-    /// Whether the run asks for a reboot of the host, and none has been seen.
+    /// Whether the run asks for a reboot of the host, and none has been seen. The boot id to compare with is the one noted
+    /// when the reboot began, or else that of [#REBOOT]. If that id is unknown (empty), no reboot can be recognized.
     public static boolean lacksReboot(Snapshot cluster, NodeName host) {
         return MaintenanceRun.formerBoot(cluster.document(), host)
                 .or(() -> RunHostState.of(cluster.document(), host).flatMap(it -> it.value(REBOOT)))
@@ -94,10 +95,10 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
         return list(document, UNHEALTHY);
     }
 
-    private static List<String> list(Element document, String word) {
+    private static List<String> list(Element document, String key) {
         return MaintenanceRun.remaining(document).stream()
                 .flatMap(host ->
-                        RunHostState.of(document, host).flatMap(it -> it.list(word)).stream())
+                        RunHostState.of(document, host).flatMap(it -> it.list(key)).stream())
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
@@ -126,18 +127,18 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
         for (NodeName host : MaintenanceRun.remaining(document))
             changed =
                     MaintenanceRun.changingHostState(
-                            changed, host, it -> it.keeping(word -> !word.equals(UNHEALTHY)));
+                            changed, host, it -> it.keeping(key -> !key.equals(UNHEALTHY)));
         return changed;
     }
 
-    private static Element adding(Element document, String word, List<String> vms) {
+    private static Element adding(Element document, String key, List<String> vms) {
         if (vms.isEmpty()) return document;
         String all =
                 String.join(
-                        ",", Stream.concat(list(document, word).stream(), vms.stream()).toList());
+                        ",", Stream.concat(list(document, key).stream(), vms.stream()).toList());
         Element changed = document;
         for (NodeName host : MaintenanceRun.remaining(document))
-            changed = MaintenanceRun.changingHostState(changed, host, it -> it.with(word, all));
+            changed = MaintenanceRun.changingHostState(changed, host, it -> it.with(key, all));
         return changed;
     }
 

@@ -37,11 +37,11 @@ public record ServiceCheck(String spec, Duration timeout) {
     private static final String TIMEOUT = "service-check-timeout";
     private static final String PARAMETER = "monitor_scripts";
 
-    /// The meta-attribute with the digest of the VM's parameters. It is set if the added script is the only change since the VM
-    /// started.
+    /// The meta-attribute with the digest of the VM's parameters just after the script was added. While the digest matches,
+    /// `status` knows that the changed parameters need no restart ([#isOnlyChange]).
     private static final String DIGEST = "service-check-digest";
 
-    /// The margin of the start timeout beyond the wait for the service: for the hypervisor, and the script's reserve.
+    /// The margin of the start timeout beyond the wait for the service: time to start the guest, and to end the script.
     private static final Duration START_RESERVE = Duration.ofSeconds(90);
 
     private static final String HOST = "(?:\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])";
@@ -144,6 +144,7 @@ public record ServiceCheck(String spec, Duration timeout) {
         String timeout = Math.max(present.toSeconds(), needed.toSeconds()) + "s";
         String id = CibValues.unusedIds(document).apply(vm + "-start-for-check");
         Element newStart = Element.of("op", "id", id, "name", "start", "interval", "0s");
+        boolean isLongEnough = present.compareTo(needed) >= 0;
         return ResourceSettings.changing(
                 document,
                 vm,
@@ -152,17 +153,15 @@ public record ServiceCheck(String spec, Duration timeout) {
                                 resource,
                                 it -> it.is("operations") && it.attribute("id-ref").isEmpty(),
                                 Element.of("operations"),
-                                all ->
+                                operations ->
                                         TreeEdit.child(
-                                                all,
+                                                operations,
                                                 it -> it.attribute("name", "").equals("start"),
                                                 newStart,
-                                                it ->
-                                                        it != newStart
-                                                                        && present.compareTo(needed)
-                                                                                >= 0
-                                                                ? it
-                                                                : it.with("timeout", timeout))));
+                                                start ->
+                                                        isLongEnough && start != newStart
+                                                                ? start
+                                                                : start.with("timeout", timeout))));
     }
 
     /// Returns the CIB without the VM's check. The script stays if a `migration-check` needs it.
@@ -241,7 +240,7 @@ public record ServiceCheck(String spec, Duration timeout) {
                                             host,
                                             now,
                                             FailedCheck.Occasion.OTHER,
-                                            lines[0].equals("failed"),
+                                            /* hasRun= */ lines[0].equals("failed"),
                                             lines[1])));
             default ->
                     new Reported.Unknown<>(

@@ -37,6 +37,7 @@ final class CibConnection implements AutoCloseable {
             throws MalformedMessageException {
         this.client = client;
         this.layout = layout;
+        // From Pacemaker 3.0.1 on, options in the registration cause a delay of two seconds.
         ask(
                 layout == HeaderLayout.UNTIL_3_0_0
                         ? CibRequest.REGISTER
