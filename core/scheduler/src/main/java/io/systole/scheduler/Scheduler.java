@@ -157,10 +157,12 @@ public final class Scheduler {
                 new Planning(situation, constraints, drift, assigned, draft(situation, assigned));
         planActions(planning);
 
+        // Decide which actions are required and runnable.
         PlanSettler.settle(planning);
         SummaryNodes.fillIn(planning);
         MonitorRetries.plan(planning);
         var chosen = ActionSelection.choose(planning);
+        // The remaining stages only adjust the chosen actions: timeouts, marks and sequence.
         MigrationTimeout.setOnCleanUps(chosen, inventory.policy());
         ChangeMonitorPlanner.mark(chosen, planning.situation(), planning.drift());
         if (inventory.policy().has(Behavior.AWAIT_SERVICE_IN_BACKGROUND))

@@ -45,6 +45,7 @@ final class CapacityNeed {
             case Primitive primitive -> needs.apply(primitive);
             case Group group -> ofGroup(group);
             case Clone clone -> ofClone(clone);
+            // Like a clone, a bundle counts one instance. Its container has the utilization.
             case Bundle bundle ->
                     bundle.replicas().isEmpty()
                             ? Utilization.NONE

@@ -29,7 +29,7 @@ final class ImpliedColocations {
 
     void of(Resource resource) {
         switch (resource) {
-            case Primitive primitive -> withLauncher(primitive);
+            case Primitive primitive -> colocateWithLauncher(primitive);
             case Group group -> ofGroup(group);
             case Clone clone -> ofClone(clone);
             case Bundle bundle -> ofBundle(bundle);
@@ -37,23 +37,24 @@ final class ImpliedColocations {
     }
 
     private void ofGroup(Group group) {
-        Resource before = null;
+        Resource previous = null;
         for (Resource member : group.children()) {
             of(member);
-            if (before != null && group.isCollocated()) {
+            if (previous != null && group.isCollocated()) {
                 add(
                         "#group-members",
                         member,
-                        before,
+                        previous,
                         Score.INFINITY,
                         /* influence= */ member.options().critical());
             }
-            before = member;
+            previous = member;
         }
     }
 
     private void ofClone(Clone clone) {
         var instances = new ArrayList<>(clone.children());
+        // Pacemaker visits the instances of an ordered clone by their numbers.
         if (clone.copies().ordered())
             instances.sort(
                     Comparator.comparingInt(instance -> instance.instanceNumber().orElse(0)));
@@ -81,15 +82,15 @@ final class ImpliedColocations {
     /// Colocates a resource with its launcher: the VM or container that runs its guest node, or the resource that its
     /// meta-attribute `container` names. A resource that is confined to a remote or guest node gets no colocation, because
     /// it runs on that node and not beside the launcher.
-    private void withLauncher(Primitive primitive) {
+    private void colocateWithLauncher(Primitive primitive) {
         if (!isManaged.test(primitive) || primitive.launcher().isEmpty()) return;
         if (confiningConnection(primitive).isPresent()) return;
-        boolean ofBundle = primitive.isConnection() && primitive.isBundled();
+        boolean isBundleConnection = primitive.isConnection() && primitive.isBundled();
         add(
                 "#resource-with-container",
                 primitive,
                 primitive.launcher().get(),
-                ofBundle ? BUNDLE_CONNECTION : Score.INFINITY,
+                isBundleConnection ? BUNDLE_CONNECTION : Score.INFINITY,
                 /* influence= */ true);
     }
 

@@ -43,7 +43,6 @@ public final class ConstraintOrders {
     /// @param thens events that wait for the gate
     static void addGate(
             PlanDraft draft, Ordering.AtLeast ordering, List<Event> firsts, List<Event> thens) {
-        // The gate has no node.
         Action gate = draft.clusterAction(ordering.gate(), Optional.empty());
         gate.setPseudo(true);
         gate.setMinimumRunnable(ordering.minimum());
@@ -51,9 +50,10 @@ public final class ConstraintOrders {
         // Each first action counts towards the minimum, and makes the gate appear in the graph.
         for (Event first : firsts)
             draft.order(end(first), gateEnd, OrderFlag.GATE_COUNT, OrderFlag.SHOWS_THEN);
-        TaskName task =
+        // The gate stands in for the first actions, so their task decides the flags.
+        TaskName firstTask =
                 ordering.firsts().isEmpty() ? Task.START : ordering.firsts().getFirst().task();
-        OrderFlags flags = flags(ordering.force(), task).with(OrderFlag.GATE);
+        OrderFlags flags = flags(ordering.force(), firstTask).with(OrderFlag.GATE);
         for (Event then : thens) draft.order(gateEnd, end(then), flags);
     }
 

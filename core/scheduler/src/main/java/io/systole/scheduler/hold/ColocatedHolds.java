@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 
 /// Extends each hold to the resources that run on the same node and must stay together with the held one.
 record ColocatedHolds(RunningResources running) {
-    /// Extends the holds that this round has found. This is one of the phases of [HoldPlanner].
+    /// Extends the holds among the fixed placements (`pins`) that this round has found.
+    /// This is one of the phases of [HoldPlanner].
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         return new PlanRestrictions(
                 new ColocatedHolds(review.running()).addTo(found.pins()), found.bans());
@@ -41,15 +42,15 @@ record ColocatedHolds(RunningResources running) {
             if (all.putIfAbsent(fixed.resource(), fixed) != null || !(fixed instanceof Hold hold))
                 continue;
             companions(hold)
-                    .forEach((partner, rule) -> {
-                        if (!all.containsKey(partner)) pending.add(holdWith(hold, partner, rule));
+                    .forEach((partner, tiedBy) -> {
+                        if (!all.containsKey(partner)) pending.add(holdWith(hold, partner, tiedBy));
                     });
         }
         return List.copyOf(all.values());
     }
 
     /// Returns holds for the resources that must run with a VM that can't move. Clone instances are left out: they are held only
-    /// if a plan would stop or move them.
+    /// if a plan would stop or move them. A resource whose own migration decides its node is left out too.
     ///
     /// @param state the VM's unfinished migration, which keeps it on a node
     List<Hold> queuedBehind(Primitive vm, MigrationState state) {
@@ -61,19 +62,19 @@ record ColocatedHolds(RunningResources running) {
                         new HoldReason.Migration(state));
         var holds = new ArrayList<Hold>();
         companions(waiting)
-                .forEach((partner, rule) -> {
+                .forEach((partner, tiedBy) -> {
                     if (!(partner.top() instanceof Clone) && !running.settlesMigration(partner))
-                        holds.add(holdWith(waiting, partner, rule));
+                        holds.add(holdWith(waiting, partner, tiedBy));
                 });
         return holds;
     }
 
-    private static Hold holdWith(Hold hold, Primitive partner, String rule) {
+    private static Hold holdWith(Hold hold, Primitive partner, String tiedBy) {
         return new Hold(
                 partner,
                 hold.node(),
                 Hold.Strength.KEEP_NODE,
-                new HoldReason.Accompanies(hold.resource(), rule));
+                new HoldReason.Accompanies(hold.resource(), tiedBy));
     }
 
     /// Returns the resources on the same node that must run with the held one. Each comes with the id of what ties them
@@ -81,15 +82,15 @@ record ColocatedHolds(RunningResources running) {
     private Map<Primitive, String> companions(Hold hold) {
 
         var companions = new LinkedHashMap<Primitive, String>();
-        for (Primitive part : restOfReplica(hold.resource()))
-            if (isHeldBy(hold, part)) companions.put(part, part.topIncludingBundle().id());
+        for (Primitive part : replicaParts(hold.resource()))
+            if (canJoin(hold, part)) companions.put(part, part.topIncludingBundle().id());
         for (Colocation colocation : running.colocations(hold.resource())) {
             if (!colocation.score().isInfinity()) continue;
-            if (isOneOfSeveral(hold.resource(), colocation)) continue;
+            if (canUseOtherInstance(hold.resource(), colocation)) continue;
             for (Resource end : List.of(colocation.primary(), colocation.dependent())) {
                 if (end.includes(hold.resource())) continue;
                 end.forEachPrimitive(partner -> {
-                    if (isHeldBy(hold, partner))
+                    if (canJoin(hold, partner))
                         companions.put(
                                 partner,
                                 colocation.explicit()
@@ -102,13 +103,13 @@ record ColocatedHolds(RunningResources running) {
     }
 
     /// Whether the partner can be held, and runs on the node of the hold.
-    private boolean isHeldBy(Hold hold, Primitive partner) {
+    private boolean canJoin(Hold hold, Primitive partner) {
         return running.canBeHeld(partner) && running.node(partner) == hold.node();
     }
 
     /// Returns the container, address and connection of the bundle replica that the resource belongs to, if any. All three
     /// run on the same node.
-    private static List<Primitive> restOfReplica(Primitive held) {
+    private static List<Primitive> replicaParts(Primitive held) {
         if (!(held.topIncludingBundle() instanceof Bundle bundle)) return List.of();
         return bundle.replicas().stream()
                 .map(replica ->
@@ -126,7 +127,7 @@ record ColocatedHolds(RunningResources running) {
     /// Whether the colocation's dependent can use another instance of the clone instead of the held one. That is impossible if
     /// the dependent needs a promoted instance. It is also impossible if the instances notify each other, because the dependent
     /// could move only after all notifications.
-    private static boolean isOneOfSeveral(Primitive held, Colocation colocation) {
+    private static boolean canUseOtherInstance(Primitive held, Colocation colocation) {
         return colocation.primary() instanceof Clone clone
                 && clone.isAncestorOf(held)
                 && !clone.options().notifies()

@@ -59,7 +59,7 @@ final class EvacuationBeforeRecovery {
         return found.withFixedPlacements(new EvacuationBeforeRecovery(review).moves());
     }
 
-    /// Drops the moves that avoid a healthy instance which a later round has held, so that it is not stopped after all.
+    /// Drops each move whose reason is gone: a later round has held the healthy instance whose stop the VM was to avoid.
     /// Otherwise the VM would leave, come back, and leave again.
     static Holds withoutNeedless(Holds holds, Situation situation) {
         var needless = new ArrayList<Primitive>();
@@ -107,17 +107,17 @@ final class EvacuationBeforeRecovery {
                 && activity.requiredNode().isEmpty()
                 && assignment.node(vm).equals(Optional.of(activity.active().getFirst()))
                 && assignment.holds().of(vm).isEmpty()
-                && !cannotMoveAlone(vm);
+                && canMoveAlone(vm);
     }
 
-    /// Whether the VM has a mandatory colocation other than one with a clone, so that it can't move alone.
-    private boolean cannotMoveAlone(Primitive vm) {
+    /// Whether the VM's only mandatory colocations are with clones, which other nodes can provide too.
+    private boolean canMoveAlone(Primitive vm) {
         for (Colocation colocation : running.colocations(vm)) {
             boolean withClone =
                     colocation.dependent() == vm && colocation.primary() instanceof Clone;
-            if (colocation.score().isInfinity() && !withClone) return true;
+            if (colocation.score().isInfinity() && !withClone) return false;
         }
-        return false;
+        return true;
     }
 
     /// Whether the VM is ordered after the instance, and would stop with it. With `on-move=keep` it keeps running.

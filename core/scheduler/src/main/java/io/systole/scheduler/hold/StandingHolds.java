@@ -29,18 +29,18 @@ record StandingHolds(Situation situation, RunningResources running) {
             if (!(resource instanceof Primitive primitive)) continue;
             var activity = situation.of(primitive);
             MigrationState migration = activity.migration();
-            if (needsCleanUp(primitive) && !mayWaitInACircle(primitive)) {
+            if (mustCleanUpBeforeLeaving(primitive) && !mayWaitInACircle(primitive)) {
                 HoldReason reason =
                         migration instanceof MigrationState.Arrived
                                 ? new HoldReason.Migration(migration)
                                 : new HoldReason.CleanUp(activity.migrations().leftovers());
                 holds.add(running.hold(primitive, reason));
             }
-            // The VM is tied to its node, because it is in doubt or has used up its migration
-            // attempts.
+            // A VM that is in doubt or has used up its migration attempts is tied to its node, so
+            // the resources that must run with it are held there.
             if (activity.migrations().decidesNode() && migration.isWaiting())
                 holds.addAll(new ColocatedHolds(running).queuedBehind(primitive, migration));
-            if (isArriving(primitive))
+            if (migratesToEvacuatedNode(primitive))
                 holds.add(
                         running.hold(
                                 primitive,
@@ -90,11 +90,11 @@ record StandingHolds(Situation situation, RunningResources running) {
         return situation.of(resource).migrations().leftovers().stream()
                 .filter(source -> source.index() > node.index())
                 .flatMap(source -> situation.runningOn(source).stream())
-                .anyMatch(this::needsCleanUp);
+                .anyMatch(this::mustCleanUpBeforeLeaving);
     }
 
     /// Whether the VM runs on a node that is being evacuated, and a leftover on another node has yet to be stopped.
-    private boolean needsCleanUp(Primitive resource) {
+    private boolean mustCleanUpBeforeLeaving(Primitive resource) {
         var activity = situation.of(resource);
         return resource.isMigratable()
                 && !activity.migrations().leftovers().isEmpty()
@@ -105,7 +105,7 @@ record StandingHolds(Situation situation, RunningResources running) {
     }
 
     /// Whether the resource migrates to a node that is to be evacuated and fenced. It must arrive there before it can leave.
-    private boolean isArriving(Primitive resource) {
+    private boolean migratesToEvacuatedNode(Primitive resource) {
         var activity = situation.of(resource);
         return resource.isMigratable()
                 && activity.managed()

@@ -89,6 +89,7 @@ record BundleLayout(
                 ports.add(new Port(port, mapping.getOrDefault("internal-port", port)));
             else if (range != null) ports.add(new Port(range, range));
         }
+        // The cluster reaches Pacemaker Remote in the container through the control port.
         if (definition.primitive().isPresent()) ports.add(new Port(controlPort, controlPort));
         return List.copyOf(ports);
     }

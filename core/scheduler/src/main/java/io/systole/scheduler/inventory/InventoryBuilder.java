@@ -57,9 +57,9 @@ public final class InventoryBuilder {
     /// Creates the configured resources and the implicit connections of guest nodes, links them, and sorts them by
     /// priority.
     private void readConfiguration() {
-        var guests = GuestNodes.find(cib, nodes);
+        var guestConnections = GuestNodes.find(cib, nodes);
         for (var definition : cib.configuration().resources()) builder.topLevel(definition);
-        for (var connection : guests) builder.topLevel(connection);
+        for (var connection : guestConnections) builder.topLevel(connection);
         for (Resource resource : resources.topLevel()) resolveLaunchers(resource);
         for (Resource resource : resources.topLevel()) {
             if (resource instanceof Primitive primitive && primitive.isConnection())
@@ -271,8 +271,8 @@ public final class InventoryBuilder {
         return operations;
     }
 
-    /// Adds a new resource to the registry, and notes how many nodes exist at this point. Must be called for every new
-    /// resource.
+    /// Adds a new resource to the registry; it must be called for each one. It also notes how many nodes exist, because some
+    /// of Pacemaker's rules ignore the nodes that a bundle or a history adds after the resource.
     <R extends Resource> R register(R resource) {
         resource.setNodesAtCreation(nodes.size());
         resources.add(resource);

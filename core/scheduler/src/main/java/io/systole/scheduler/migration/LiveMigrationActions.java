@@ -50,9 +50,9 @@ public final class LiveMigrationActions {
         start.setPseudo(true);
         start.setMigratable(true);
         stop.setMigratable(true);
-        // The first step needs what a start would need, such as quorum. It also waits for the
-        // resource's probes (`MONITOR`).
-        // A resumed migration has run its `migrate_to` in an earlier transition.
+        // The migration begins with `migrate_to`, or with `migrate_from` if it is resumed from an
+        // earlier transition. That action needs what a start would need, such as quorum, and waits
+        // for the resource's probes (`MONITOR`).
         if (move.resumed()) {
             Action migrateFrom = obtainMigration(Task.MIGRATE_FROM);
             migrateFrom.setPrerequisite(start.prerequisite());

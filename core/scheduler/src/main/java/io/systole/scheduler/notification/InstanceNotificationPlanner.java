@@ -23,7 +23,7 @@ import java.util.Optional;
 final class InstanceNotificationPlanner {
     /// The priority of steps that the controller begins even in an aborted transition. With it, instances are still
     /// notified of an operation that has already happened.
-    private static final int INFINITY = 1_000_000;
+    private static final int DESPITE_ABORT = 1_000_000;
 
     private final PlanDraft draft;
     private final Situation situation;
@@ -41,8 +41,8 @@ final class InstanceNotificationPlanner {
     ///
     /// @param phases the pseudo-actions that begin and confirm the notifications before (`PRE`) and after (`POST`) the task
     /// @param pairs the `notify_*` meta-attributes
-    /// @param isPlanned whether any instance has this task in the transition. As in Pacemaker, stops are handled even if
-    ///     not
+    /// @param isPlanned whether any instance has this task in the transition. If none has, nothing is notified,
+    ///     except around stops. That exception mirrors Pacemaker
     void write(
             TaskName task,
             NotificationPhases phases,
@@ -52,21 +52,22 @@ final class InstanceNotificationPlanner {
                 topLevel instanceof Clone clone ? assignment.instances(clone) : List.of(topLevel);
         for (Resource instance : instances)
             instance.forEachPrimitive(primitive -> {
-                addToOperations(primitive, pairs);
+                copyMetaToOperations(primitive, pairs);
                 switch (task) {
-                    case Task.STOP -> aroundStopOrDemote(primitive, task, phases, pairs);
+                    case Task.STOP -> notifyAroundStopOrDemote(primitive, task, phases, pairs);
                     case Task.DEMOTE -> {
-                        if (isPlanned) aroundStopOrDemote(primitive, task, phases, pairs);
+                        if (isPlanned) notifyAroundStopOrDemote(primitive, task, phases, pairs);
                     }
+                    // The remaining tasks are start and promote.
                     default -> {
-                        if (isPlanned) aroundStartOrPromote(primitive, task, phases, pairs);
+                        if (isPlanned) notifyAroundStartOrPromote(primitive, task, phases, pairs);
                     }
                 }
             });
     }
 
     /// Copies the notification's meta-attributes to the starts, stops, promotions and demotions themselves.
-    private void addToOperations(Primitive primitive, Map<String, String> pairs) {
+    private void copyMetaToOperations(Primitive primitive, Map<String, String> pairs) {
         for (Action action : draft.actionsOf(primitive)) {
             if (action.isOptional() || action.node().isEmpty()) continue;
             switch (action.task()) {
@@ -79,7 +80,7 @@ final class InstanceNotificationPlanner {
 
     /// Notifies an instance before a stop or demotion, and afterwards if it still runs then. An instance on a node that is
     /// fenced gets no notification.
-    private void aroundStopOrDemote(
+    private void notifyAroundStopOrDemote(
             Primitive primitive,
             TaskName task,
             NotificationPhases phases,
@@ -101,7 +102,7 @@ final class InstanceNotificationPlanner {
     }
 
     /// Notifies an instance after a start or promotion, and before it if the instance already runs then.
-    private void aroundStartOrPromote(
+    private void notifyAroundStartOrPromote(
             Primitive primitive,
             TaskName task,
             NotificationPhases phases,
@@ -110,12 +111,12 @@ final class InstanceNotificationPlanner {
         Role next = assignment.nextRole(primitive);
         if (node.isEmpty() || next == Role.STOPPED) return;
         Optional<Action> start = draft.newest(primitive, Task.START);
-        boolean unreachable =
+        boolean cannotStartOnRemoteNode =
                 node.get().isPacemakerRemote()
                         && start.filter(action -> !action.isRunnable()).isPresent();
-        if (unreachable) return;
-        boolean isRunning = task.equals(Task.PROMOTE) || start.filter(Action::isRequired).isEmpty();
-        if (isRunning) notify(primitive, NotificationPhase.PRE, task, node.get(), phases, pairs);
+        if (cannotStartOnRemoteNode) return;
+        boolean runsBeforehand = task.equals(Task.PROMOTE) || start.filter(Action::isRequired).isEmpty();
+        if (runsBeforehand) notify(primitive, NotificationPhase.PRE, task, node.get(), phases, pairs);
         notify(primitive, NotificationPhase.POST, task, node.get(), phases, pairs);
     }
 
@@ -144,7 +145,7 @@ final class InstanceNotificationPlanner {
         pairs.forEach(notification::setMeta);
         draft.relate(begin.get(), notification, OrderFlag.PLAIN);
         draft.relate(notification, done.get(), OrderFlag.PLAIN);
-        if (phase == NotificationPhase.POST) notification.setPriority(INFINITY);
+        if (phase == NotificationPhase.POST) notification.setPriority(DESPITE_ABORT);
     }
 
     /// Recurring monitors start after all instances have been notified, even if no instance gets a notification.

@@ -49,7 +49,7 @@ public final class LifecycleOrders {
     private final Situation situation;
     private final Assignment assignment;
     private final Constraints constraints;
-    private final InstanceHandover handover;
+    private final InstanceHandover movingInstances;
     private final boolean capacityMatters;
     private final Map<Node, Action> freedByNode = new HashMap<>();
 
@@ -59,7 +59,7 @@ public final class LifecycleOrders {
         this.situation = planning.situation();
         this.assignment = planning.assignment();
         this.constraints = planning.constraints();
-        this.handover = new InstanceHandover(situation, assignment);
+        this.movingInstances = new InstanceHandover(situation, assignment);
         this.capacityMatters =
                 situation.inventory().options().placement() != PlacementStrategy.DEFAULT;
     }
@@ -85,14 +85,14 @@ public final class LifecycleOrders {
     void stopsBeforeStarting(Collective collective) {
         boolean mayOverlap =
                 collective instanceof Clone clone
-                        ? handover.needsNoSequence(clone)
-                        : handover.startsBeforeStop(collective);
+                        ? movingInstances.needsNoSequence(clone)
+                        : movingInstances.startsBeforeStop(collective);
         if (!mayOverlap) order(collective, STOPPED, collective, START, OrderFlag.PLAIN);
     }
 
     /// An instance starts on a node only after the instance that leaves this node has stopped.
     void stopBeforeOthersStart(Clone clone) {
-        for (var replacement : handover.replacements(clone)) {
+        for (var replacement : movingInstances.replacements(clone)) {
             TaskName stopped = replacement.leaving() instanceof Collective ? STOPPED : STOP;
             order(replacement.leaving(), stopped, replacement.arriving(), START, OrderFlag.PLAIN);
         }
@@ -119,7 +119,7 @@ public final class LifecycleOrders {
         // unmanaged still gets its orders.
         if (!situation.of(resource).managed() || constraints.isFrozen(resource)) return;
         // These flags make a restart of the two actions: if either is required, so is the other.
-        if (!handover.startsBeforeStop(resource))
+        if (!movingInstances.startsBeforeStop(resource))
             order(
                     resource,
                     STOP,
@@ -128,11 +128,11 @@ public final class LifecycleOrders {
                     OrderFlag.PLAIN,
                     OrderFlag.PULLS_THEN,
                     OrderFlag.RESTART_PAIR);
+        // A resource that is no longer promotable may still be promoted, and needs a demotion.
         boolean hasRoles =
                 isPromotable(resource.top())
                         || situation.of(resource).role().above(Role.UNPROMOTED);
         if (hasRoles) {
-            // A resource that is promoted must be demoted before it stops.
             order(resource, DEMOTE, resource, STOP, OrderFlag.PULLS_PROMOTED);
             order(resource, START, resource, PROMOTE, OrderFlag.GATE);
         }
@@ -170,10 +170,10 @@ public final class LifecycleOrders {
 
     /// Returns the pseudo-action that marks when all resources that leave the node have left it.
     private Action capacityFreed(Node node) {
-        return freedByNode.computeIfAbsent(node, this::makeFreed);
+        return freedByNode.computeIfAbsent(node, this::createCapacityFreed);
     }
 
-    private Action makeFreed(Node node) {
+    private Action createCapacityFreed(Node node) {
         String name = "load_stopped_" + node.name();
         Action freed = draft.clusterAction(name, Optional.of(node));
         freed.setPseudo(true);
@@ -184,6 +184,7 @@ public final class LifecycleOrders {
     /// Orders a resource relative to its launcher, the VM or container that contains it. A resource that runs on the
     /// launcher's remote or guest node is left to `RemoteNodeOrders`.
     private void addLauncherOrders(Primitive resource, Primitive launcher) {
+        // As in Pacemaker, a connection is closed only after the probes of its launcher.
         if (resource.isConnection()) order(launcher, MONITOR, resource, STOP, OrderFlag.PLAIN);
         boolean runsOnTheGuest =
                 !resource.isConnection()

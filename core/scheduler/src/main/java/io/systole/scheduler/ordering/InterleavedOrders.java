@@ -53,22 +53,22 @@ final class InterleavedOrders {
     boolean relate(Action first, Action then, OrderFlag flag, BiConsumer<Action, Action> rule) {
         // After a stop or demotion, partners are matched by the nodes on which they run now.
         // Otherwise they are matched by their assigned nodes.
-        boolean current = first.key().endsWith("_stopped_0") || first.key().endsWith("_demoted_0");
+        boolean byCurrentNode = first.key().endsWith("_stopped_0") || first.key().endsWith("_demoted_0");
         boolean changed = false;
         for (Resource instance : instances(then.resource().orElseThrow())) {
-            var partner = findPartner(first.resource().orElseThrow(), instance, current);
+            var partner = findPartner(first.resource().orElseThrow(), instance, byCurrentNode);
             if (partner.isEmpty()) {
                 // These two flags make an order mandatory, so the instance can't run without a
                 // partner.
                 boolean needed = flag == OrderFlag.GATE || flag == OrderFlag.PULLS_THEN;
-                if (!current && needed) changed |= withhold(instance);
+                if (!byCurrentNode && needed) changed |= withhold(instance);
                 continue;
             }
-            var one = earlierAction(partner.get(), EffectiveAction.taskOf(first));
-            var other = laterAction(instance, then.task());
-            if (one.isEmpty() || other.isEmpty()) continue;
-            changed |= draft.relate(one.get(), other.get(), flag);
-            rule.accept(one.get(), other.get());
+            var earlier = earlierAction(partner.get(), EffectiveAction.taskOf(first));
+            var later = laterAction(instance, then.task());
+            if (earlier.isEmpty() || later.isEmpty()) continue;
+            changed |= draft.relate(earlier.get(), later.get(), flag);
+            rule.accept(earlier.get(), later.get());
         }
         return changed;
     }
@@ -76,16 +76,16 @@ final class InterleavedOrders {
     /// Returns the partner's action that is waited for. In a bundle a stop is the container's action, and any other task is
     /// that of the resource inside.
     private Optional<Action> earlierAction(Resource partner, TaskName task) {
-        TaskName atomic = task.atomic();
-        Resource actor = atomic.equals(Task.STOP) ? partner : inside(partner);
-        return draft.newest(actor, actor instanceof Primitive ? atomic : task);
+        TaskName instanceTask = task.atomic();
+        Resource actor = instanceTask.equals(Task.STOP) ? partner : inside(partner);
+        return draft.newest(actor, actor instanceof Primitive ? instanceTask : task);
     }
 
     /// Returns the instance's action that waits. In a bundle a promotion or demotion is the action of the resource inside,
     /// and any other task is the container's.
     private Optional<Action> laterAction(Resource instance, TaskName task) {
-        TaskName atomic = task.atomic();
-        boolean concernsRole = atomic.equals(Task.PROMOTE) || atomic.equals(Task.DEMOTE);
+        TaskName instanceTask = task.atomic();
+        boolean concernsRole = instanceTask.equals(Task.PROMOTE) || instanceTask.equals(Task.DEMOTE);
         return draft.newest(concernsRole ? inside(instance) : instance, task);
     }
 
@@ -99,8 +99,8 @@ final class InterleavedOrders {
         return instance;
     }
 
-    /// Keeps an instance from running, because the partner it needs is missing: it loses its node, and its actions are
-    /// adjusted.
+    /// Keeps an instance from running, because the partner it needs is missing: it counts as having no node
+    /// (`withhold`), and it must stop and can't start (`withdraw`).
     ///
     /// @return whether any part of the instance still had a node
     private boolean withhold(Resource instance) {
@@ -123,21 +123,21 @@ final class InterleavedOrders {
     /// Returns the instance of `collective` on the node of `instance`. If `instance` has no single node, its allowed nodes
     /// are tried, the best first.
     private Optional<Resource> findPartner(
-            Resource collective, Resource instance, boolean current) {
+            Resource collective, Resource instance, boolean byCurrentNode) {
         var candidates = instances(collective);
-        var node = nodeOf(instance, current);
-        if (node.isPresent()) return instanceOn(node.get(), candidates, current);
+        var node = nodeOf(instance, byCurrentNode);
+        if (node.isPresent()) return instanceOn(node.get(), candidates, byCurrentNode);
         for (Node allowed : assignment.preferredNodes(instance)) {
-            var found = instanceOn(allowed, candidates, current);
+            var found = instanceOn(allowed, candidates, byCurrentNode);
             if (found.isPresent()) return found;
         }
         return Optional.empty();
     }
 
-    private Optional<Resource> instanceOn(Node node, List<Resource> candidates, boolean current) {
+    private Optional<Resource> instanceOn(Node node, List<Resource> candidates, boolean byCurrentNode) {
         for (Resource candidate : candidates) {
             if (!isBlocked(candidate)
-                    && nodeOf(candidate, current).filter(node::equals).isPresent()) {
+                    && nodeOf(candidate, byCurrentNode).filter(node::equals).isPresent()) {
                 return Optional.of(candidate);
             }
         }
@@ -150,9 +150,9 @@ final class InterleavedOrders {
         return false;
     }
 
-    /// Returns the single node on which an instance runs (if `current`) or will run.
-    private Optional<Node> nodeOf(Resource instance, boolean current) {
-        if (!current) return commonTarget(instance);
+    /// Returns the single node on which an instance runs (if `byCurrentNode`) or will run.
+    private Optional<Node> nodeOf(Resource instance, boolean byCurrentNode) {
+        if (!byCurrentNode) return commonTarget(instance);
         var active = situation.of(instance).active();
         return active.size() == 1 ? Optional.of(active.getFirst()) : Optional.empty();
     }

@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
 /// The cost of a candidate plan: the resources that it interrupts or leaves down, and the rules that it breaks. This is the only
 /// way in which the scheduler compares two plans for one CIB.
 ///
+/// A *loss* is a resource that is interrupted or stays down. A *service* is a resource that is no VM and can't migrate. A
+/// *fault* is a broken rule, such as an overfilled node.
+///
 /// A plan never replaces another that has fewer [PlanFaults] of any kind. The exception is that a drain may be delayed to start a
 /// VM that is down.
-///
-/// A *service* is any resource that is no VM and can't migrate. A *fault* is a broken rule, such as an overfilled node.
 ///
 /// Otherwise the losses of both plans are compared, the greatest first, and the first difference decides. A loss is greater if
 /// its resource has a higher `priority`, or the same priority and a greater [Harm]. So a running VM gives way only to a higher
@@ -39,7 +40,7 @@ public final class PlanCost {
         VM_STOPS
     }
 
-    /// @param isAvoidable another placement may prevent it
+    /// @param isAvoidable whether another placement may prevent the loss
     private record Loss(Primitive resource, Harm harm, boolean isAvoidable) {
         static final Comparator<Loss> BY_WEIGHT =
                 Comparator.comparingInt(Loss::priority).thenComparing(Loss::harm);
@@ -113,12 +114,12 @@ public final class PlanCost {
                 couldMigrate
                         || cause == InterruptionCause.DISPLACED
                         || !(cause.isForced() || cause.isRequested());
-        return new Loss(it.resource(), harm, isAvoidable && !isSurplus(it, analysis));
+        return new Loss(it.resource(), harm, isAvoidable && !isSurplusInstance(it, analysis));
     }
 
     /// Whether a clone instance on a drained node has nowhere to go, because each usable node keeps or gets an instance of its
-    /// own. That happens in nearly every drain.
-    private static boolean isSurplus(Interruption it, ImpactAnalysis analysis) {
+    /// own. That happens in nearly every drain, and no other placement can avoid it.
+    private static boolean isSurplusInstance(Interruption it, ImpactAnalysis analysis) {
         var situation = analysis.situation();
         if (!(it.resource().top() instanceof Clone clone)
                 || clone.isUnique()
@@ -164,10 +165,10 @@ public final class PlanCost {
     public boolean isLowerThan(PlanCost other) {
         int byLosses = Arrays.compare(losses, other.losses, Loss.BY_WEIGHT);
         // A drain may be delayed if fewer VMs stay down in return.
-        boolean startsMore = Arrays.compare(vmsDown(), other.vmsDown(), Loss.BY_WEIGHT) < 0;
-        return byLosses <= 0
-                && !faults().exceed(other.faults(), /* mayDelayDrain= */ startsMore)
-                && (byLosses < 0 || other.faults().exceed(faults(), /* mayDelayDrain= */ false));
+        boolean startsMoreVms = Arrays.compare(vmsDown(), other.vmsDown(), Loss.BY_WEIGHT) < 0;
+        if (byLosses > 0 || faults().exceed(other.faults(), /* mayDelayDrain= */ startsMoreVms))
+            return false;
+        return byLosses < 0 || other.faults().exceed(faults(), /* mayDelayDrain= */ false);
     }
 
     /// Whether this plan has no greater losses and no more faults than the other, except that a drain may take longer.

@@ -30,7 +30,7 @@ public final class Action {
     }
 
     /// Above this number of later actions, the relations to them are indexed.
-    private static final int MANY = 16;
+    private static final int INDEX_THRESHOLD = 16;
 
     /// The draft's change counter, which all its actions share. Advancing it invalidates the results that were cached for
     /// the draft. These depend on an action's node and task, and on whether it is required, runnable or migratable.
@@ -46,7 +46,7 @@ public final class Action {
     private final List<Relation> beforeView = Collections.unmodifiableList(before);
     private final List<Relation> afterView = Collections.unmodifiableList(after);
 
-    /// An index of `after` by the later action; null until there are more than [#MANY] relations.
+    /// An index of `after` by the later action; null until there are more than [#INDEX_THRESHOLD] relations.
     private @Nullable Map<Action, List<Relation>> afterByAction;
 
     private TaskName task;
@@ -371,7 +371,7 @@ public final class Action {
     void addAfter(Relation relation) {
         after.add(relation);
         if (afterByAction != null) index(relation, afterByAction);
-        else if (after.size() > MANY) afterByAction = indexed(after);
+        else if (after.size() > INDEX_THRESHOLD) afterByAction = indexed(after);
     }
 
     /// Whether a relation with one of the flags already puts this action before `other`. The look-up is indexed, because the

@@ -36,23 +36,23 @@ public final class MigrationPriority {
         this.chosen = chosen;
     }
 
-    /// Sorts the migrations by urgency. All other actions keep their sequence.
+    /// Sorts the migrations as the class comment describes. All other actions keep their sequence.
     ///
     /// @param chosen the actions that are part of the transition
     public static List<Action> sort(List<Action> chosen, Constraints constraints) {
         long migrations = chosen.stream().filter(MigrationPriority::isMigrateTo).count();
         if (migrations == 0) return chosen;
-        if (migrations == 1) return startsFirst(chosen);
+        if (migrations == 1) return deferBehindStarts(chosen);
         var priority = new MigrationPriority(chosen);
         priority.buildChains(constraints);
         priority.measureChains();
-        return startsFirst(priority.sorted());
+        return deferBehindStarts(priority.sorted());
     }
 
     /// Moves the migrations to the end if a stopped resource is to be started, so that a controller that is short of job slots
     /// starts that resource first. A resource that is restarted does not count, nor does a fence device or a clone
     /// instance.
-    private static List<Action> startsFirst(List<Action> actions) {
+    private static List<Action> deferBehindStarts(List<Action> actions) {
         Set<Primitive> stopping =
                 actions.stream()
                         .filter(it -> it.is(Task.STOP) && !it.isPseudo())
@@ -66,11 +66,9 @@ public final class MigrationPriority {
                                 !stopping.contains(it)
                                         && !it.agent().isFenceDevice()
                                         && !(it.top() instanceof Clone));
-        return isAnyDown
-                ? actions.stream()
-                        .sorted(Comparator.comparing(MigrationPriority::isMigrateTo))
-                        .toList()
-                : actions;
+        if (!isAnyDown) return actions;
+        // The sort is stable and puts false before true, so only the migrations change their place.
+        return actions.stream().sorted(Comparator.comparing(MigrationPriority::isMigrateTo)).toList();
     }
 
     private static boolean isMigrateTo(Action action) {
@@ -131,7 +129,7 @@ public final class MigrationPriority {
         }
     }
 
-    /// Only actions that take a noticeable time count.
+    /// Returns what an action adds to the length of a chain. Only actions that take a noticeable time count.
     private static int weight(Action action) {
         if (action.isPseudo()) return 0;
         return switch (action.task()) {

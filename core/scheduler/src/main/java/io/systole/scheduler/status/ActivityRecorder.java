@@ -29,9 +29,10 @@ final class ActivityRecorder {
         if (activity.active.contains(node.node)) return;
         activity.active.add(node.node);
         if (resource instanceof Primitive primitive)
-            notePrimitive(primitive, activity, node, failed);
+            addToNode(primitive, activity, node, failed);
 
-        // As in Pacemaker, `multiple-active` does not apply to an unmanaged resource.
+        // An unmanaged resource is tied to its node by a score. As in Pacemaker, `multiple-active`
+        // does not apply to it, and its ancestors are only marked as active.
         if (!activity.managed) {
             builder.scoreChanges.add(
                     new ScoreChange.Add(resource, node.node, Score.INFINITY, "unmanaged"));
@@ -56,7 +57,7 @@ final class ActivityRecorder {
                 builder.of(it).active.remove(node.node);
     }
 
-    private void notePrimitive(
+    private void addToNode(
             Primitive primitive,
             ActivityBuilder activity,
             NodeConditionBuilder node,

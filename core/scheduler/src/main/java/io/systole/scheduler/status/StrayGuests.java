@@ -49,8 +49,8 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
                         .filter(it -> !activity.failed && !builder.of(it).isLost())
                         .filter(it -> unexplained.stream().noneMatch(report -> report.host() == it))
                         .findFirst();
-        // Keeping the VM as it is must not hold up an evacuation, or a shutdown beyond its
-        // deadline.
+        // A finding ties the VM to its host. So a healthy VM gets none if one of the hosts involved
+        // can't wait, because it is being evacuated or has passed its shutdown deadline.
         if (healthyHost.isPresent()
                 && !Stream.concat(healthyHost.stream(), reports.stream().map(RunningReport::host))
                         .allMatch(facts::canWait)) return Optional.empty();
@@ -71,12 +71,13 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
     /// stray guest's host is probed only after the hosts on which the VM has failed have reported it absent.
     private List<Node> toProbe(Primitive vm, RunningReport stray) {
         var activity = builder.of(vm);
-        var others = activity.active.stream().filter(it -> it != stray.host()).toList();
-        if (others.isEmpty())
+        var otherHosts = activity.active.stream().filter(it -> it != stray.host()).toList();
+        // A probe of the reporting host is useless if the guest is hidden, or it was made already.
+        if (otherHosts.isEmpty())
             return stray.fact().isHidden() || isProbedSince(vm, stray)
                     ? List.of()
                     : List.of(stray.host());
-        return others.stream().filter(it -> activity.failed && !hasJustBeenProbed(vm, it)).toList();
+        return otherHosts.stream().filter(it -> activity.failed && !hasJustBeenProbed(vm, it)).toList();
     }
 
     private boolean hasJustBeenProbed(Primitive vm, Node host) {
@@ -87,9 +88,10 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
     /// Whether a migration is under way, or probes will end the doubt. They won't in the state `Unseen`, where the target's
     /// agent can't look for the guest.
     private static boolean resolvesItself(MigrationStatus known) {
-        return known.state().isInDoubt()
-                ? !(known.state() instanceof MigrationState.Unseen)
-                : known.decidesNode() && known.state().route().isPresent();
+        MigrationState state = known.state();
+        if (state.isInDoubt()) return !(state instanceof MigrationState.Unseen);
+        boolean isUnderWay = state.route().isPresent();
+        return isUnderWay && known.decidesNode();
     }
 
     /// Whether the histories already show the VM on the reporting host. A failed VM must also have been probed since the report,

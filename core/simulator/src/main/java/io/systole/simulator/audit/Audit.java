@@ -32,6 +32,9 @@ import java.util.stream.Stream;
 /// Simulates the drain, the loss and the return of each host, and finds the unexpected interruptions and their fixes. Used by
 /// `systole audit` and `systole doctor`.
 ///
+/// A *trial* is one simulated event on one host, and its result is an [EventImpact]. Its *surprises* are the outages that an
+/// administrator would not expect. The effects of all trials are grouped by their root cause into *findings*.
+///
 /// @param policy   the policy in force
 /// @param trials   one impact for each policy, event and host; empty if the cluster can't recover anything, as without quorum
 /// @param findings the findings under the policy in force, the worst first
@@ -95,14 +98,14 @@ public record Audit(
                                         .thenComparing(EventImpact::event))
                         .toList();
 
-        var cases = cases(cib, trials.stream().filter(it -> it.policy() == policy).toList());
+        var drafts = draftFindings(cib, trials.stream().filter(it -> it.policy() == policy).toList());
         var searches =
-                cases.stream()
+                drafts.stream()
                         .limit(MAX_ADVISED_FINDINGS)
                         .<Supplier<AuditFinding>>map(it -> () -> it.advised(events))
                         .toList();
         var findings = new ArrayList<>(workers.all(Stage.REMEDIES, searches));
-        cases.stream().skip(MAX_ADVISED_FINDINGS).forEach(it -> findings.add(it.finding()));
+        drafts.stream().skip(MAX_ADVISED_FINDINGS).forEach(it -> findings.add(it.finding()));
         return new Audit(
                 policy,
                 trials,
@@ -164,7 +167,7 @@ public record Audit(
     /// @param root the resource at which the interruption begins
     /// @param rules the constraints through which it spreads
     /// @param goal what a fix must achieve for this resource
-    private record Harm(
+    private record AffectedResource(
             EventImpact trial,
             String resource,
             String root,
@@ -173,13 +176,12 @@ public record Audit(
             Goal goal) {}
 
     /// Groups the impacts into findings, the worst first.
-    private static List<Case> cases(Cib cib, List<EventImpact> trials) {
-        // Maps each member of a group to its group.
-        var groups = new HashMap<String, String>();
+    private static List<DraftFinding> draftFindings(Cib cib, List<EventImpact> trials) {
+        var groupByMember = new HashMap<String, String>();
         for (ResourceDefinition it : cib.resources().all().toList())
             if (it instanceof GroupDefinition group)
-                group.members().forEach(member -> groups.put(member.id(), group.id()));
-        var harms = new LinkedHashMap<Origin, List<Harm>>();
+                group.members().forEach(member -> groupByMember.put(member.id(), group.id()));
+        var affected = new LinkedHashMap<Origin, List<AffectedResource>>();
         for (EventImpact impact : trials) {
             for (Outage it : impact.surprises()) {
                 String name = InstanceName.base(it.resource());
@@ -188,7 +190,7 @@ public record Audit(
                 var origin =
                         new Origin(
                                 impact.event(),
-                                groups.getOrDefault(root, root),
+                                groupByMember.getOrDefault(root, root),
                                 isDown ? Effect.DOWN : Effect.RESTART);
                 // A clone instance has no identity across plans, so its goal names the node
                 // instead.
@@ -196,15 +198,15 @@ public record Audit(
                         isDown && name.equals(it.resource())
                                 ? new Goal.Runs(name, /* copies= */ 1)
                                 : new Goal.Spared(name, it.from());
-                harms.computeIfAbsent(origin, _ -> new ArrayList<>())
-                        .add(new Harm(impact, it.resource(), root, it.because(), it.rules(), goal));
+                affected.computeIfAbsent(origin, _ -> new ArrayList<>())
+                        .add(new AffectedResource(impact, it.resource(), root, it.because(), it.rules(), goal));
             }
             for (EventImpact.Unpromoted it : impact.unpromoted())
-                harms.computeIfAbsent(
+                affected.computeIfAbsent(
                                 new Origin(impact.event(), it.resource(), Effect.UNPROMOTED),
                                 _ -> new ArrayList<>())
                         .add(
-                                new Harm(
+                                new AffectedResource(
                                         impact,
                                         it.resource(),
                                         it.resource(),
@@ -216,9 +218,7 @@ public record Audit(
             var stays =
                     impact.stays().stream()
                             .sorted(
-                                    Comparator.comparing(it ->
-                                            !InstanceName.base(it.resource())
-                                                    .equals(it.resource())))
+                                    Comparator.comparing(Audit::isCloneInstance))
                             .toList();
             for (HeldResource it : stays) {
                 var origin =
@@ -226,9 +226,9 @@ public record Audit(
                                 impact.event(),
                                 InstanceName.base(stays.getFirst().resource()),
                                 Effect.STAY);
-                harms.computeIfAbsent(origin, _ -> new ArrayList<>())
+                affected.computeIfAbsent(origin, _ -> new ArrayList<>())
                         .add(
-                                new Harm(
+                                new AffectedResource(
                                         impact,
                                         it.resource(),
                                         origin.root(),
@@ -238,25 +238,30 @@ public record Audit(
                                                 InstanceName.base(it.resource()), it.node())));
             }
         }
-        return harms.entrySet().stream()
-                .map(it -> Case.of(it.getKey(), it.getValue()))
-                .sorted(Comparator.comparing(Case::finding, AuditFinding.WORST_FIRST))
+        return affected.entrySet().stream()
+                .map(it -> DraftFinding.of(it.getKey(), it.getValue()))
+                .sorted(Comparator.comparing(DraftFinding::finding, AuditFinding.WORST_FIRST))
                 .toList();
     }
 
-    /// A finding, with its harms on the host where the event affects the most resources.
-    private record Case(AuditFinding finding, List<Harm> worst) {
-        static Case of(Origin origin, List<Harm> harms) {
+    private static boolean isCloneInstance(HeldResource held) {
+        return !InstanceName.base(held.resource()).equals(held.resource());
+    }
+
+    /// A finding before the search for a fix. `worst` has the affected resources of the host that has the most.
+    private record DraftFinding(AuditFinding finding, List<AffectedResource> worst) {
+        static DraftFinding of(Origin origin, List<AffectedResource> affected) {
             var byHost =
-                    harms.stream()
+                    affected.stream()
                             .collect(
                                     Collectors.groupingBy(
                                             it -> it.trial().host(),
                                             LinkedHashMap::new,
                                             Collectors.toList()));
-            List<Harm> worst =
+            List<AffectedResource> worst =
                     Collections.max(byHost.values(), Comparator.comparingInt(List::size));
-            return new Case(
+            // The cause equals `because` until `advised` has removed the event itself from it.
+            return new DraftFinding(
                     new AuditFinding(
                             origin.event(),
                             worst.getFirst().root(),
@@ -264,38 +269,31 @@ public record Audit(
                             /* cause= */ worst.getFirst().because(),
                             worst.stream().flatMap(it -> it.rules().stream()).distinct().toList(),
                             List.copyOf(byHost.keySet()),
-                            harms.stream().map(Harm::resource).distinct().toList(),
+                            affected.stream().map(AffectedResource::resource).distinct().toList(),
                             origin.effect(),
                             /* remedy= */ Optional.empty()),
                     worst);
         }
 
-        /// Returns the finding with a fix for all resources in `worst`, or else with a fix for the last of them.
+        /// Returns the finding with a fix for all resources in `worst`, or else with a fix for just one, which may
+        /// help others too. That one is the last; the simulation then counts how many the fix helps.
         AuditFinding advised(EventSimulator events) {
             EventImpact impact = worst.getFirst().trial();
             Schedule schedule = events.schedule(impact.host(), impact.event(), impact.policy());
             var advisor = Advisor.of(events.present(impact.policy())).forWhatIf(schedule);
-            var goals = worst.stream().map(Harm::goal).toList();
+            var goals = worst.stream().map(AffectedResource::goal).toList();
             // No fix may undo the drain or loss of this host.
             var given = Set.of(impact.host());
+            var fix = advisor.fix(new Goal.All(goals), given);
+            if (fix.isEmpty() && goals.size() > 1) fix = advisor.fix(goals.getLast(), given);
             Optional<Tried> tried =
-                    advisor.fix(new Goal.All(goals), given)
-                            .or(() ->
-                                    goals.size() > 1
-                                            ? advisor.fix(goals.getLast(), given)
-                                            : Optional.empty())
-                            .map(fix -> {
-                                if (fix.goal() instanceof Goal.All)
-                                    return new Tried(
-                                            fix,
-                                            /* avoided= */ goals.size(),
-                                            /* of= */ goals.size());
-                                var plan = fix.appliedTo(schedule.input()).schedule().explanation();
-                                return new Tried(
-                                        fix,
-                                        (int) goals.stream().filter(it -> it.isMet(plan)).count(),
-                                        goals.size());
-                            });
+                    fix.map(found -> {
+                        if (found.goal() instanceof Goal.All)
+                            return new Tried(found, /* avoided= */ goals.size(), goals.size());
+                        var plan = found.appliedTo(schedule.input()).schedule().explanation();
+                        int avoided = (int) goals.stream().filter(it -> it.isMet(plan)).count();
+                        return new Tried(found, avoided, goals.size());
+                    });
             return finding.with(causes(schedule, impact.host()), tried);
         }
 

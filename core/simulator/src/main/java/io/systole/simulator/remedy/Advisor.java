@@ -51,7 +51,7 @@ public final class Advisor {
     private final Set<NodeName> occupied;
 
     /// The results of earlier searches, by goal and given nodes.
-    private final Map<List<Object>, Optional<Fix>> known = new HashMap<>();
+    private final Map<List<Object>, Optional<Fix>> searched = new HashMap<>();
 
     private Advisor(RemedySimulator simulator, RemedyFilter filter) {
         this.simulator = simulator;
@@ -138,17 +138,17 @@ public final class Advisor {
         return schedule.impact().stays().stream()
                 .map(it ->
                         new AdvisedAnswer<>(
-                                it.ofKind(advisor.kind(it)), advisor.fix(it.resource())))
+                                it.ofKind(advisor.reasonKey(it)), advisor.fix(it.resource())))
                 .toList();
     }
 
     /// Returns a key that is equal for held resources whose reasons are of the same types.
-    private String kind(HeldResource held) {
+    private String reasonKey(HeldResource held) {
         var reasons =
                 plan.why(held.resource()).stream()
                         .flatMap(it -> Cause.reasons(it.causes()).stream());
         var kinds = reasons.map(it -> it.getClass().getSimpleName()).distinct().sorted().toList();
-        // The first reason says only that it is held.
+        // A single type of reason says only that the resource is held, so its old key is kept.
         return kinds.size() > 1 ? String.join(" ", kinds) : held.kind();
     }
 
@@ -169,7 +169,7 @@ public final class Advisor {
     /// @param given nodes whose drain or loss the query assumes; no fix may undo that drain or loss
     public Optional<Fix> fix(Goal goal, Set<NodeName> given) {
         if (goal.isMet(plan)) return Optional.empty();
-        return known.computeIfAbsent(
+        return searched.computeIfAbsent(
                 List.of(goal, given),
                 _ ->
                         new FixSearch(
@@ -199,6 +199,7 @@ public final class Advisor {
     private Optional<String> preview(List<Remedy> remedies, Predicate<Outcome> which) {
         var parts = new ArrayList<String>();
         simulator.fenced(remedies).forEach(it -> parts.add(it + " is fenced"));
+        // Interruptions are named first.
         var changes =
                 simulator.changes(remedies).stream()
                         .filter(which)
@@ -245,56 +246,57 @@ public final class Advisor {
     /// Derives the goal that an operator who asks about this outcome would have. Empty if there is no problem, or if it is too
     /// late to avoid the harm.
     public Optional<Goal> goal(Why why) {
-        Outcome it = why.outcome();
-        String name = it.name();
-        var reasons = why.causes().stream().map(Cause::reason).toList();
-        if (reasons.stream().anyMatch(Reason::isInDoubt)) return Optional.empty();
-        boolean isRemoved = reasons.stream().anyMatch(Reason.Removed.class::isInstance);
-        // It should be stopped, but keeps running.
-        if (!it.after().isEmpty()
-                && (isRemoved || reasons.stream().anyMatch(Reason.Disabled.class::isInstance)))
-            return Optional.of(new Goal.Stopped(name));
+        Outcome outcome = why.outcome();
+        String name = outcome.name();
+        var direct = why.causes().stream().map(Cause::reason).toList();
+        if (direct.stream().anyMatch(Reason::isInDoubt)) return Optional.empty();
+        boolean isRemoved = direct.stream().anyMatch(Reason.Removed.class::isInstance);
+        boolean shouldStop = isRemoved || direct.stream().anyMatch(Reason.Disabled.class::isInstance);
+        if (shouldStop && !outcome.after().isEmpty()) return Optional.of(new Goal.Stopped(name));
         if (isRemoved) return Optional.empty();
-        // It runs, but some node lacks a declared capacity.
-        if (it.healthy()
-                && it.before().stream().noneMatch(plan::isDrained)
+        // The resource runs, but some node lacks a declared capacity.
+        if (outcome.healthy()
+                && outcome.before().stream().noneMatch(plan::isDrained)
                 && Cause.reasons(why.causes()).stream()
                         .anyMatch(Reason.NoCapacity.class::isInstance))
             return Optional.of(new Goal.AsPreferred(name));
-        var all = plan.outcomes(name);
-        // It stays on a node that it should leave: the node is drained, its move is stuck, or it is
-        // held. `InVain` means that constraints favour another node, to which it does not go.
-        for (NodeName node : it.before())
-            if (it.after().contains(node)
-                    && (plan.isDrained(node)
-                            || (it.healthy() && it.isStuck() && !it.is(ResourceChange.Verb.PROMOTE))
-                            || (it.change().isEmpty()
-                                    && Cause.reasons(why.causes()).stream().anyMatch(Reason::isHold)
-                                    && reasons.stream()
-                                            .anyMatch(own ->
-                                                    own.isHold() || own instanceof Reason.InVain))))
+        var instances = plan.outcomes(name);
+        for (NodeName node : outcome.before())
+            if (outcome.after().contains(node) && shouldLeave(why, node))
                 return Optional.of(new Goal.Leaves(name, node));
-        if (!it.healthy()) return Optional.of(new Goal.Runs(name, Goal.Runs.count(all) + 1));
-        if (it.role() == Role.UNPROMOTED
-                && all.stream().noneMatch(other -> other.role() == Role.PROMOTED))
+        if (!outcome.healthy())
+            return Optional.of(new Goal.Runs(name, Goal.Runs.count(instances) + 1));
+        if (outcome.role() == Role.UNPROMOTED
+                && instances.stream().noneMatch(other -> other.role() == Role.PROMOTED))
             return Optional.of(new Goal.Promoted(name));
-        if (reasons.stream().anyMatch(Reason.MerePreference.class::isInstance))
+        if (direct.stream().anyMatch(Reason.MerePreference.class::isInstance))
             return Optional.of(new Goal.AsPreferred(name));
-        // An interruption can't be avoided if the resource has failed or its node is lost. Under
-        // `continuity` a monitor that has only timed out is an exception, because it can be
-        // repeated.
-        boolean isDown =
-                reasons.stream()
-                        .anyMatch(reason ->
-                                (reason instanceof Reason.Failure failure
-                                                && !(failure.isMonitorTimeout()
-                                                        && schedule.input().policy()
-                                                                == Policy.CONTINUITY))
-                                        || (reason instanceof Reason.NodeUnfit node
-                                                && !node.answers()));
-        return it.before().stream()
-                .findFirst()
-                .filter(_ -> it.disturbed() && !isDown)
-                .map(node -> new Goal.Spared(name, node));
+        if (!outcome.disturbed() || direct.stream().anyMatch(this::makesOutageUnavoidable))
+            return Optional.empty();
+        return outcome.before().stream().findFirst().map(node -> new Goal.Spared(name, node));
+    }
+
+    /// Whether a resource that stays on the node ought to leave it: the node is drained, the move is stuck, or a hold
+    /// prevents the move.
+    private boolean shouldLeave(Why why, NodeName node) {
+        if (plan.isDrained(node)) return true;
+        Outcome outcome = why.outcome();
+        if (outcome.healthy() && outcome.isStuck() && !outcome.is(ResourceChange.Verb.PROMOTE))
+            return true;
+        // The hold is a direct reason, or lies behind `InVain`, which means that constraints favour
+        // another node, to which the resource does not go.
+        return outcome.change().isEmpty()
+                && Cause.reasons(why.causes()).stream().anyMatch(Reason::isHold)
+                && why.causes().stream()
+                        .map(Cause::reason)
+                        .anyMatch(it -> it.isHold() || it instanceof Reason.InVain);
+    }
+
+    /// Whether the resource has failed or its node is lost. Under `continuity` a monitor that has only timed out does not
+    /// count, because it can be repeated.
+    private boolean makesOutageUnavoidable(Reason reason) {
+        if (reason instanceof Reason.Failure failure)
+            return !failure.isMonitorTimeout() || schedule.input().policy() != Policy.CONTINUITY;
+        return reason instanceof Reason.NodeUnfit node && !node.answers();
     }
 }

@@ -31,7 +31,7 @@ final class RemedySimulator {
     private final Schedule original;
     private final Schedule.Input input;
     private final List<Outcome> outcomes;
-    private final Map<List<Change>, Attempt> known = new HashMap<>();
+    private final Map<List<Change>, Attempt> attempts = new HashMap<>();
     private final boolean isLarge;
 
     /// The CIB to which the remedies are applied; for a large cluster it is pruned.
@@ -96,7 +96,7 @@ final class RemedySimulator {
 
     /// Returns the result of applying these remedies together.
     Attempt of(List<Remedy> remedies) {
-        return known.computeIfAbsent(remedies.stream().map(Remedy::change).toList(), this::attempt);
+        return attempts.computeIfAbsent(remedies.stream().map(Remedy::change).toList(), this::attempt);
     }
 
     boolean reaches(Goal goal, List<Remedy> remedies) {
@@ -107,18 +107,18 @@ final class RemedySimulator {
     /// Returns the outcomes that occur only with the remedies: new changes, and starts that no longer happen. Fence devices
     /// are left out.
     List<Outcome> changes(List<Remedy> remedies) {
-        var anyway =
+        var withoutRemedies =
                 outcomes.stream().map(RemedySimulator::comparableParts).collect(Collectors.toSet());
-        var starting = names(it -> it.before().isEmpty() && it.healthy());
+        var startedOriginally = originalNames(it -> it.before().isEmpty() && it.healthy());
         Attempt attempt = of(remedies);
         return Stream.concat(
                         attempt.earlier().stream(),
                         attempt.schedule().explanation().outcomes().stream())
                 .filter(it ->
-                        it.change().isPresent() || (!it.healthy() && starting.contains(it.name())))
+                        it.change().isPresent() || (!it.healthy() && startedOriginally.contains(it.name())))
                 .filter(it ->
                         !attempt.schedule().input().cib().resources().isFenceDevice(it.name()))
-                .filter(it -> !anyway.contains(comparableParts(it)))
+                .filter(it -> !withoutRemedies.contains(comparableParts(it)))
                 .toList();
     }
 
@@ -126,28 +126,28 @@ final class RemedySimulator {
         return List.of(it.name(), it.before(), it.after(), it.role(), it.disturbed());
     }
 
-    private Set<String> names(Predicate<Outcome> which) {
+    private Set<String> originalNames(Predicate<Outcome> which) {
         return outcomes.stream().filter(which).map(Outcome::name).collect(Collectors.toSet());
     }
 
     /// Returns the interrupted resources that would have kept running without the remedies. A resource that ran only on
     /// lost hosts is down already, and does not count.
     List<Outcome> interrupted(List<Remedy> remedies) {
-        var anyway =
+        var withoutRemedies =
                 outcomes.stream()
                         .filter(Outcome::disturbed)
                         .map(it -> List.of(it.name(), it.before()))
                         .collect(Collectors.toSet());
         return changes(remedies).stream()
                 .filter(it -> !it.before().stream().allMatch(original.explanation()::isLost))
-                .filter(it -> it.disturbed() && !anyway.contains(List.of(it.name(), it.before())))
+                .filter(it -> it.disturbed() && !withoutRemedies.contains(List.of(it.name(), it.before())))
                 .toList();
     }
 
     /// Returns the hosts that are fenced only with the remedies. Unfencing (the action `on`) does not count.
     List<NodeName> fenced(List<Remedy> remedies) {
-        var anyway = fenced(original);
-        return fenced(of(remedies).schedule()).stream().filter(it -> !anyway.contains(it)).toList();
+        var withoutRemedies = fenced(original);
+        return fenced(of(remedies).schedule()).stream().filter(it -> !withoutRemedies.contains(it)).toList();
     }
 
     private static List<NodeName> fenced(Schedule plan) {
@@ -157,6 +157,7 @@ final class RemedySimulator {
                 .toList();
     }
 
+    /// Plans with the changes applied. A move must also last, so it is planned again without its temporary constraint.
     private Attempt attempt(List<Change> changes) {
         if (document == null) document = isLarge ? CibPruner.of(input.cib()) : input.cib();
         Schedule schedule = plan(changed(input.with(document), changes));
@@ -168,14 +169,13 @@ final class RemedySimulator {
         if (moves.isEmpty()) return withNextTransition(schedule);
         if (!moves.stream().allMatch(move -> arrives(move, schedule)))
             return new Attempt(schedule, /* lasts= */ false, /* earlier= */ List.of());
-        // The constraint of a move is removed after the arrival. The resource must stay without it.
-        List<Change> rules =
+        List<Change> removals =
                 moves.stream()
                         .<Change>map(it ->
                                 new Change.WithoutConstraint(
                                         RequestedLocation.PREFER + it.resource()))
                         .toList();
-        Schedule next = plan(changed(schedule.input().with(Simulation.after(schedule)), rules));
+        Schedule next = plan(changed(schedule.input().with(Simulation.after(schedule)), removals));
         boolean lasts = moves.stream().allMatch(move -> arrives(move, next));
         return new Attempt(schedule, lasts, /* earlier= */ List.of());
     }
@@ -188,13 +188,13 @@ final class RemedySimulator {
                 schedule.explanation().outcomes().stream()
                         .filter(it -> it.change().isPresent())
                         .toList();
-        boolean prepares =
+        boolean startsOrPromotes =
                 changes.stream()
                         .anyMatch(it ->
                                 it.is(ResourceChange.Verb.START)
                                         || it.is(ResourceChange.Verb.PROMOTE));
         if (schedule.heldResources().isEmpty()
-                || !prepares
+                || !startsOrPromotes
                 || changes.stream().anyMatch(it -> it.disturbed() && it.healthy()))
             return new Attempt(schedule, /* lasts= */ true, /* earlier= */ List.of());
         Schedule next = plan(schedule.input().with(Simulation.after(schedule)));
