@@ -22,10 +22,10 @@ public final class DaemonReportsCache {
 
     /// The lifetime of the cached fencing history. It also applies to Corosync's votes if none is missing and there is no quorum
     /// device. Each query runs a program, and the results seldom change unless a host joins or leaves.
-    private static final Duration STEADY = Duration.ofMinutes(2);
+    private static final Duration COSTLY_LIFETIME = Duration.ofMinutes(2);
 
     /// The lifetime while a host is lost or reboots. A fencing may fail, or a new boot be reported, without a change of the CIB.
-    private static final Duration WHILE_WAITING = Duration.ofSeconds(2);
+    private static final Duration WAITING_LIFETIME = Duration.ofSeconds(2);
 
     /// The facts of a CIB that the cache depends on. When one changes, the cached reports are dropped.
     ///
@@ -45,11 +45,14 @@ public final class DaemonReportsCache {
                                             CibValues.hasLeft(document, host)))
                             .toList(),
                     hosts.stream()
-                            .anyMatch(host ->
-                                    (!CibValues.isOnline(document, host)
-                                                    && !CibValues.hasLeft(document, host))
-                                            || MaintenanceRun.formerBoot(document, host)
-                                                    .isPresent()),
+                            .anyMatch(host -> {
+                                boolean isLost =
+                                        !CibValues.isOnline(document, host)
+                                                && !CibValues.hasLeft(document, host);
+                                // A run keeps the former boot id while it awaits the reboot.
+                                return isLost
+                                        || MaintenanceRun.formerBoot(document, host).isPresent();
+                            }),
                     RunOptions.of(document).hasCommand());
         }
     }
@@ -95,21 +98,21 @@ public final class DaemonReportsCache {
             circumstances = present;
             seen = document;
         }
-        if (!isOlder(queriedAt, circumstances.isWaiting ? WHILE_WAITING : IDLE_LIFETIME, now))
+        if (!isOlder(queriedAt, circumstances.isWaiting ? WAITING_LIFETIME : IDLE_LIFETIME, now))
             return reports;
         boolean wasCleared = queriedAt.equals(Instant.EPOCH);
-        boolean queriesAll = circumstances.isWaiting || isOlder(allQueriedAt, STEADY, now);
+        boolean queriesAll = circumstances.isWaiting || isOlder(allQueriedAt, COSTLY_LIFETIME, now);
         boolean areVotesSteady = reports.votes().filter(Votes::areAllFromMembers).isPresent();
-        DaemonReports hosts = ofHosts.get();
+        DaemonReports published = ofHosts.get();
         var latest =
                 new DaemonReports(
                         queriesAll || !areVotesSteady ? cluster.votes() : reports.votes(),
                         queriesAll || reports.fenceHistory() instanceof Reported.Unknown
                                 ? cluster.fencings()
                                 : reports.fenceHistory(),
-                        hosts.prechecks(),
-                        hosts.attributes(),
-                        hosts.failures(),
+                        published.prechecks(),
+                        published.attributes(),
+                        published.failures(),
                         circumstances.hasCommand ? cluster.runCommand() : RunCommandState.UNKNOWN);
         if (!latest.equals(reports)) reports = latest;
         queriedAt = now;
@@ -119,6 +122,7 @@ public final class DaemonReportsCache {
         return reports;
     }
 
+    /// The distance counts in both directions, so that a clock that is set back does not freeze the cache.
     private static boolean isOlder(Instant since, Duration limit, Instant now) {
         return Duration.between(since, now).abs().compareTo(limit) > 0;
     }

@@ -112,6 +112,7 @@ public record Interval(long millis) {
                 long number = LenientParser.integer(text.substring(from, at)).orElse(0);
                 long unit = unit(text.charAt(at), afterT);
                 if (unit == 0) return Optional.empty();
+                // The cap keeps the product from overflowing, and is above the longest interval.
                 total += Math.min(number, 1L << 32) * unit;
                 hasPart = true;
                 at++;

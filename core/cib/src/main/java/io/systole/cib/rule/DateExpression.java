@@ -52,6 +52,7 @@ final class DateExpression {
         var start = instant(date, "start", context.now());
         if (start.isEmpty()) return false;
         if (context.now().isAfter(start.get())) return true;
+        // The start itself is not after the start, so the result changes a second later.
         context.changes().at(start.get().plusSeconds(1));
         return false;
     }

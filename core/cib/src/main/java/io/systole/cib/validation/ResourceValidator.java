@@ -34,7 +34,7 @@ final class ResourceValidator {
     private static final Set<String> TRUE_UNLESS_FALSE = Set.of("ordered", "collocated");
     private static final Set<String> SCORES =
             Set.of("priority", "resource-stickiness", "migration-threshold");
-    private static final Set<String> OTHERS =
+    private static final Set<String> OTHER_META_ATTRIBUTES =
             Set.of(
                     "target-role",
                     "multiple-active",
@@ -81,7 +81,7 @@ final class ResourceValidator {
     private final SpellingSuggestion templates;
     private final SpellingSuggestion metaAttributes =
             new SpellingSuggestion(
-                    Stream.of(BOOLEANS, SCORES, OTHERS).flatMap(Set::stream).sorted().toList());
+                    Stream.of(BOOLEANS, SCORES, OTHER_META_ATTRIBUTES).flatMap(Set::stream).sorted().toList());
 
     private ResourceValidator(DefinedNames names, ProblemCollector problems) {
         this.names = names;
@@ -97,7 +97,7 @@ final class ResourceValidator {
                         .flatMap(it -> it.child("resources"))
                         .map(Element::children)
                         .orElse(List.of())) {
-            if (KINDS.contains(kind(element))) validator.resource(element);
+            if (KINDS.contains(kind(element))) validator.checkResource(element);
             else
                 problems.warning(
                         element,
@@ -106,30 +106,30 @@ final class ResourceValidator {
         }
         configuration
                 .flatMap(it -> it.child("rsc_defaults"))
-                .ifPresent(it -> validator.metaAttributes(it, "resource defaults"));
+                .ifPresent(it -> validator.checkMetaAttributes(it, "resource defaults"));
     }
 
     private static String kind(Element element) {
         return element.name().toLowerCase(Locale.ROOT);
     }
 
-    private void resource(Element element) {
-        metaAttributes(element, ElementLabel.of(element));
+    private void checkResource(Element element) {
+        checkMetaAttributes(element, ElementLabel.of(element));
         switch (kind(element)) {
-            case "primitive" -> primitive(element);
-            case "template" -> agent(element);
-            case "group" -> group(element);
-            case "clone", "master" -> clone(element);
-            case "bundle" -> bundle(element);
+            case "primitive" -> checkPrimitive(element);
+            case "template" -> checkAgent(element);
+            case "group" -> checkGroup(element);
+            case "clone", "master" -> checkClone(element);
+            case "bundle" -> checkBundle(element);
             default -> throw new IllegalStateException("no resource: " + element);
         }
         OperationValidator.check(element, problems);
     }
 
-    private void primitive(Element element) {
+    private void checkPrimitive(Element element) {
         String template = element.attribute("template", "");
         if (template.isEmpty()) {
-            agent(element);
+            checkAgent(element);
         } else if (template.equals(element.id())) {
             problems.ignored(element, "it names itself as its template");
         } else if (!names.isTemplate(template)) {
@@ -140,7 +140,7 @@ final class ResourceValidator {
         }
     }
 
-    private void agent(Element element) {
+    private void checkAgent(Element element) {
         String subject = ElementLabel.of(element);
         boolean isOcf = element.attribute("class", "").equalsIgnoreCase("ocf");
         if (element.attribute("class", "").isEmpty()) {
@@ -166,16 +166,16 @@ final class ResourceValidator {
         }
     }
 
-    private void group(Element element) {
+    private void checkGroup(Element element) {
         var members =
                 element.children().stream()
                         .filter(child -> kind(child).equals("primitive"))
                         .toList();
         if (members.isEmpty()) problems.ignored(element, "it has no members");
-        members.forEach(this::resource);
+        members.forEach(this::checkResource);
     }
 
-    private void clone(Element element) {
+    private void checkClone(Element element) {
         var children =
                 element.children().stream()
                         .filter(child ->
@@ -192,7 +192,7 @@ final class ResourceValidator {
                     "The others are ignored.",
                     "Maybe they are meant to be a group.");
         }
-        children.forEach(this::resource);
+        children.forEach(this::checkResource);
     }
 
     private void checkInstanceLimit(Setting setting, int most) {
@@ -205,7 +205,7 @@ final class ResourceValidator {
                 "Ask for as many as the nodes can run.");
     }
 
-    private void bundle(Element element) {
+    private void checkBundle(Element element) {
         for (String engine : BundleDefinition.ENGINES) {
             element.child(engine)
                     .flatMap(it -> Setting.of(it, ElementLabel.of(element), "replicas"))
@@ -216,7 +216,7 @@ final class ResourceValidator {
                     element, "it has no container", "It needs <podman> or <docker> in it.");
         var primitive = element.child("primitive");
         if (primitive.isEmpty()) return;
-        resource(primitive.get());
+        checkResource(primitive.get());
         var network = element.child("network");
         boolean reachable =
                 network.isPresent()
@@ -229,24 +229,26 @@ final class ResourceValidator {
                     "Give its <network> an ip-range-start or a control-port.");
     }
 
-    private void metaAttributes(Element owner, String subject) {
+    /// Checks the owner's meta-attributes. Of its blocks of instance attributes, only the scores are checked.
+    private void checkMetaAttributes(Element owner, String subject) {
         owner.children("meta_attributes")
                 .forEach(block -> {
                     problems.score(Severity.WARNING, block, "score", "The score is ignored.");
-                    block.children("nvpair").forEach(pair -> metaAttribute(pair, subject));
+                    block.children("nvpair").forEach(pair -> checkMetaAttribute(pair, subject));
                 });
         owner.children("instance_attributes")
                 .forEach(block ->
                         problems.score(Severity.WARNING, block, "score", "The score is ignored."));
     }
 
-    private void metaAttribute(Element pair, String subject) {
+    private void checkMetaAttribute(Element pair, String subject) {
         String name = pair.attribute("name", "");
         @Nullable String value = pair.attributes().get("value");
+        // These values ask for the default, so there is nothing to check.
         if (value == null
                 || value.equalsIgnoreCase("#default")
                 || value.equalsIgnoreCase("default")) return;
-        metaAttributeName(pair, subject, name);
+        checkMetaAttributeName(pair, subject, name);
         var setting = new Setting(pair, subject, name, value);
         if (BOOLEANS.contains(name))
             problems.bool(
@@ -303,8 +305,8 @@ final class ResourceValidator {
     }
 
     /// Unknown meta-attributes are allowed. Only those that look misspelled are reported.
-    private void metaAttributeName(Element pair, String subject, String name) {
-        if (BOOLEANS.contains(name) || SCORES.contains(name) || OTHERS.contains(name)) return;
+    private void checkMetaAttributeName(Element pair, String subject, String name) {
+        if (BOOLEANS.contains(name) || SCORES.contains(name) || OTHER_META_ATTRIBUTES.contains(name)) return;
         metaAttributes
                 .nearest(name)
                 .ifPresent(near ->

@@ -71,6 +71,7 @@ record RuleValidator(ProblemCollector problems) {
 
     private void condition(Element element) {
         switch (element.name()) {
+            // A nested rule is visited by `check`.
             case "rule" -> {}
             case "expression" -> nodeAttribute(element);
             case "date_expression" -> date(element);

@@ -110,6 +110,7 @@ final class UpgradeToSchema4 {
     }
 
     private Element resources(Element section) {
+        // Templates come first, because a primitive is removed with its template.
         section.children("template")
                 .filter(this::hasRemovedClass)
                 .forEach(template -> removed.add(template.id()));

@@ -79,9 +79,9 @@ public final class XmlTreeReader {
     public static Optional<Element> head(InputStream in) {
         var parser = new Parser("", /* keepsComments= */ false, Limits.MAXIMUM);
         try {
-            var events = Parser.open(Encoding.source(in));
-            while (parser.open.isEmpty()) parser.handle(events, events.next());
-            return Optional.of(parser.open.getFirst().close());
+            var events = Parser.createReader(Encoding.source(in));
+            while (parser.openElements.isEmpty()) parser.handle(events, events.next());
+            return Optional.of(parser.openElements.getFirst().close());
         } catch (IOException | XMLStreamException | Refusal noXml) {
             return Optional.empty();
         }
@@ -126,7 +126,7 @@ public final class XmlTreeReader {
         private final String fileName;
         private final boolean keepsComments;
         private final StringCache strings = new StringCache();
-        private final List<Open> open = new ArrayList<>();
+        private final List<Open> openElements = new ArrayList<>();
         private @Nullable Element root;
         private final Limits limits;
         private int elementCount;
@@ -140,7 +140,7 @@ public final class XmlTreeReader {
 
         Parsed parse(Source source) {
             try {
-                var in = open(source);
+                var in = createReader(source);
                 while (in.hasNext()) handle(in, in.next());
                 in.close();
                 if (root == null)
@@ -153,7 +153,7 @@ public final class XmlTreeReader {
             }
         }
 
-        private static XMLStreamReader2 open(Source source) throws XMLStreamException {
+        private static XMLStreamReader2 createReader(Source source) throws XMLStreamException {
             return (XMLStreamReader2)
                     switch (source) {
                         case Source.Bytes(var in) -> factory().createXMLStreamReader(in);
@@ -164,16 +164,16 @@ public final class XmlTreeReader {
         private void handle(XMLStreamReader2 in, int event) throws Refusal, XMLStreamException {
             switch (event) {
                 case XMLStreamConstants.START_ELEMENT ->
-                        begin(in, open.isEmpty() ? rootLine(in) : line(in));
+                        begin(in, openElements.isEmpty() ? rootLine(in) : line(in));
                 case XMLStreamConstants.END_ELEMENT -> end();
                 case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA -> {
-                    if (!open.isEmpty() && open.getLast().children.isEmpty()) {
-                        open.getLast().add(in.getText());
+                    if (!openElements.isEmpty() && openElements.getLast().children.isEmpty()) {
+                        openElements.getLast().add(in.getText());
                     }
                 }
                 case XMLStreamConstants.COMMENT -> {
-                    if (keepsComments && !open.isEmpty())
-                        open.getLast().children.add(Element.comment(in.getText(), line(in)));
+                    if (keepsComments && !openElements.isEmpty())
+                        openElements.getLast().children.add(Element.comment(in.getText(), line(in)));
                 }
                 case XMLStreamConstants.DTD ->
                         throw new Refusal(
@@ -197,13 +197,14 @@ public final class XmlTreeReader {
         /// Returns the line of the root element. The parser does not count blank lines before the root. So if anything precedes
         /// the root, this returns the line on which the root's start tag ends.
         private static int rootLine(XMLStreamReader2 in) {
-            boolean first = line(in) == 1 && in.getVersion() == null;
+            // The version is null if there is no XML declaration.
+            boolean nothingPrecedes = line(in) == 1 && in.getVersion() == null;
             int end = in.getLocationInfo().getCurrentLocation().getLineNumber();
-            return first ? line(in) : Math.max(line(in), end);
+            return nothingPrecedes ? line(in) : Math.max(line(in), end);
         }
 
         private void begin(XMLStreamReader in, int line) throws Refusal {
-            if (open.size() >= Limits.XML_DEPTH) {
+            if (openElements.size() >= Limits.XML_DEPTH) {
                 throw new Refusal(
                         Problem.refusal(
                                 fileName,
@@ -222,6 +223,7 @@ public final class XmlTreeReader {
                                 "there are more than %d elements or %d attributes"
                                         .formatted(limits.elements(), limits.attributes()),
                                 limits.advice()));
+            // Names and values alternate. Namespace declarations are kept as attributes.
             String[] attributes = new String[2 * (namespaces + count)];
             int at = 0;
             for (int i = 0; i < namespaces; i++) {
@@ -233,7 +235,7 @@ public final class XmlTreeReader {
                 attributes[at++] = name(in.getAttributePrefix(i), in.getAttributeLocalName(i));
                 attributes[at++] = strings.unique(in.getAttributeValue(i));
             }
-            open.add(new Open(name(in.getPrefix(), in.getLocalName()), attributes, line));
+            openElements.add(new Open(name(in.getPrefix(), in.getLocalName()), attributes, line));
         }
 
         private static String namespace(@Nullable String prefix) {
@@ -241,9 +243,9 @@ public final class XmlTreeReader {
         }
 
         private void end() {
-            Element done = open.removeLast().close();
-            if (open.isEmpty()) root = done;
-            else open.getLast().children.add(done);
+            Element done = openElements.removeLast().close();
+            if (openElements.isEmpty()) root = done;
+            else openElements.getLast().children.add(done);
         }
 
         private static String name(@Nullable String prefix, String local) {
@@ -261,8 +263,8 @@ public final class XmlTreeReader {
         }
 
         private Optional<XmlErrorText.OpenTag> innermost() {
-            if (open.isEmpty()) return Optional.empty();
-            return Optional.of(new XmlErrorText.OpenTag(open.getLast().name, open.getLast().line));
+            if (openElements.isEmpty()) return Optional.empty();
+            return Optional.of(new XmlErrorText.OpenTag(openElements.getLast().name, openElements.getLast().line));
         }
     }
 }

@@ -24,15 +24,15 @@ public final class DomainEditor {
     public static Definition adopting(
             Definition definition, Definition guest, Predicate<DeviceChange> which) {
         var editor = new DomainEditor(definition);
-        Element used = new XmlText(guest.text()).root();
-        // Each change makes new elements, so the comparison is repeated.
+        Element guestRoot = new XmlText(guest.text()).root();
+        // An edit replaces the element tree, so each change is looked up again in the current one.
         for (DeviceChange change : DomainComparison.between(definition, guest))
             if (which.test(change))
-                new DomainComparison(editor.xml.root(), used)
+                new DomainComparison(editor.xml.root(), guestRoot)
                         .pairs().stream()
                                 .filter(it -> it.change().equals(change))
                                 .findFirst()
-                                .ifPresent(it -> editor.adopt(it, used));
+                                .ifPresent(it -> editor.adopt(it, guestRoot));
         return editor.result();
     }
 
@@ -47,6 +47,7 @@ public final class DomainEditor {
     /// Returns the definition with a persistent TPM state, and with the [StateCopy] in its metadata.
     public static Definition keepingState(Definition definition, Optional<StateCopy> copy) {
         var editor = new DomainEditor(definition);
+        // An edit replaces the element tree, so each backend is looked up again by its index.
         for (int i = 0; i < DomainXml.tpmBackends(editor.xml.root()).count(); i++) {
             Element backend = DomainXml.tpmBackends(editor.xml.root()).toList().get(i);
             if (!backend.attribute("persistent_state", "").equals("yes"))
@@ -67,16 +68,16 @@ public final class DomainEditor {
         Optional<Element> os =
                 editor.xml.root().child("os").filter(it -> it.attribute("firmware").isPresent());
         if (os.isEmpty()) return definition;
-        Element used = new XmlText(guest.text()).root();
+        Element guestRoot = new XmlText(guest.text()).root();
         Element pinned = withoutChildren(os.get(), List.of("firmware", "loader", "nvram"));
         for (String name : List.of("loader", "nvram"))
-            for (Element it : DomainXml.below(used, "os", name).toList())
+            for (Element it : DomainXml.below(guestRoot, "os", name).toList())
                 pinned = pinned.adding(it);
         editor.xml = editor.xml.replacing(os.get(), pinned.without("firmware"));
         // libvirt switches on SMM for a firmware that needs it.
-        if (DomainXml.below(used, "features", "smm").findAny().isPresent()
+        if (DomainXml.below(guestRoot, "features", "smm").findAny().isPresent()
                 && DomainXml.below(editor.xml.root(), "features", "smm").findAny().isEmpty())
-            editor.set(used.child("features").orElseThrow(), /* after= */ "os");
+            editor.set(guestRoot.child("features").orElseThrow(), /* after= */ "os");
         return editor.result();
     }
 
@@ -107,7 +108,8 @@ public final class DomainEditor {
                         : xml.inserting(xml.root().child(after).orElseThrow(), element);
     }
 
-    /// Applies one difference to the definition, so that the definition has what the guest has.
+    /// Applies one difference to the definition, so that the definition has what the guest has. The pair has the element as
+    /// it is `defined`, and as it is `used` by the guest; either may be missing.
     private void adopt(DomainComparison.Pair pair, Element guest) {
         Optional<Element> defined = pair.defined();
         Optional<Element> used = pair.used().map(this::withoutRunTimeDetails);
@@ -120,7 +122,7 @@ public final class DomainEditor {
                     /* after= */ "memory");
             guest.child("vcpus").ifPresent(it -> set(it, /* after= */ "vcpu"));
         } else if (defined.isEmpty()) {
-            // Only the guest has the device.
+            // Only the guest has the device. libvirt reads a disk's backing chain from the images.
             if (xml.root().child("devices").isEmpty())
                 xml = xml.appending(xml.root(), Element.of("devices"));
             xml =

@@ -30,21 +30,7 @@ final class HostLossDiagnostic {
     /// protected in general, and resources that would stay down after the loss of a certain host.
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
         Protection protection = cluster.status().protection();
-        var drained =
-                cluster.snapshot().hosts().stream()
-                        .filter(it -> Drain.isOn(cluster.document(), it))
-                        .toList();
-        NextStep progress = NextStep.Known.MAINTENANCE_STATUS.with();
-        // While a host is drained, the next step is to undrain it. A maintenance run does that
-        // itself, so then the next step is to show its progress.
-        Optional<NextStep> undrain =
-                protection
-                        .command()
-                        .filter(_ -> protection.level() == Level.IN_MAINTENANCE)
-                        .map(_ ->
-                                protection.command().equals(progress.command())
-                                        ? progress
-                                        : NextStep.undrain(cluster.snapshot(), drained));
+        Optional<NextStep> undrain = undrainStep(cluster, protection);
         var downAfterLoss = stayingDown(cluster);
         var unpromoted =
                 cluster.audit().stream()
@@ -82,6 +68,20 @@ final class HostLossDiagnostic {
                                         NextStep.Known.WHY_NOT.with(
                                                 resources.getFirst(),
                                                 anotherHost(cluster, hosts.getFirst()))))));
+    }
+
+    /// Returns the next step while a host is in maintenance, which is to undrain it. A maintenance run does that itself, so
+    /// then the next step is to show the run's progress.
+    private static Optional<NextStep> undrainStep(DiagnosisContext cluster, Protection protection) {
+        if (protection.command().isEmpty() || protection.level() != Level.IN_MAINTENANCE)
+            return Optional.empty();
+        NextStep showRun = NextStep.Known.MAINTENANCE_STATUS.with();
+        if (protection.command().equals(showRun.command())) return Optional.of(showRun);
+        var drained =
+                cluster.snapshot().hosts().stream()
+                        .filter(it -> Drain.isOn(cluster.document(), it))
+                        .toList();
+        return Optional.of(NextStep.undrain(cluster.snapshot(), drained));
     }
 
     /// Maps each list of resources that would stay down to the hosts whose loss causes that.

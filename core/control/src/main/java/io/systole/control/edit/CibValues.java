@@ -130,14 +130,12 @@ public final class CibValues {
     /// Returns whether the host is online. Newer versions of Pacemaker write a time instead of `true` and `online`. A remote node
     /// has no controller state (`crmd`). In a simulated CIB it has no membership (`in_ccm`) either.
     public static boolean isOnline(Element document, NodeName host) {
-        return nodeState(document, host)
-                .filter(state ->
-                        state.attribute("crmd")
-                                .map(it -> isSet(it) && isSet(state.attribute("in_ccm", "")))
-                                .orElseGet(() ->
-                                        isSet(state.attribute("in_ccm", "true"))
-                                                && isRemote(document, host)))
-                .isPresent();
+        Element state = nodeState(document, host).orElse(null);
+        if (state == null) return false;
+        Optional<String> controller = state.attribute("crmd");
+        if (controller.isPresent())
+            return isSet(controller.get()) && isSet(state.attribute("in_ccm", ""));
+        return isSet(state.attribute("in_ccm", "true")) && isRemote(document, host);
     }
 
     /// Returns whether Corosync runs on the host, with or without Pacemaker.
@@ -206,7 +204,7 @@ public final class CibValues {
     public static Element withAttribute(
             Element document, NodeName host, String name, String value) {
         // A remote node has an entry only once it has a permanent attribute.
-        Element listed =
+        Element withNodeEntry =
                 node(document, host).isPresent() || !isRemote(document, host)
                         ? document
                         : changingSection(
@@ -222,7 +220,7 @@ public final class CibValues {
                                                                 host.value())
                                                         .with("type", "remote")));
         return changingNode(
-                listed,
+                withNodeEntry,
                 host,
                 node ->
                         TreeEdit.child(

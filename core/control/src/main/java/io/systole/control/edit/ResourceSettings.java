@@ -58,7 +58,7 @@ public final class ResourceSettings {
     }
 
     public static Optional<String> value(Element resource, String name) {
-        return blocks(resource)
+        return ownMetaBlocks(resource)
                 .flatMap(block -> block.children("nvpair"))
                 .filter(pair -> pair.attribute("name", "").equals(name))
                 .flatMap(pair -> pair.attribute("value").stream())
@@ -114,7 +114,7 @@ public final class ResourceSettings {
                                         .toList()));
     }
 
-    private static Stream<Element> blocks(Element resource) {
+    private static Stream<Element> ownMetaBlocks(Element resource) {
         return resource.children().stream().filter(ResourceSettings::appliesAlways);
     }
 
@@ -159,13 +159,13 @@ public final class ResourceSettings {
                 .child("configuration")
                 .flatMap(configuration -> configuration.child("resources"))
                 .stream()
-                .flatMap(ResourceSettings::below);
+                .flatMap(ResourceSettings::resourcesBelow);
     }
 
-    private static Stream<Element> below(Element parent) {
+    private static Stream<Element> resourcesBelow(Element parent) {
         return parent.children().stream()
                 .filter(child -> RESOURCES.contains(child.name()))
-                .flatMap(resource -> Stream.concat(Stream.of(resource), below(resource)));
+                .flatMap(resource -> Stream.concat(Stream.of(resource), resourcesBelow(resource)));
     }
 
     /// Returns the CIB with the change applied to the element of the resource, at whatever depth it is nested.
@@ -179,12 +179,9 @@ public final class ResourceSettings {
             Element parent, String resource, UnaryOperator<Element> change) {
         List<Element> changed = new ArrayList<>(parent.children().size());
         for (Element child : parent.children())
-            changed.add(
-                    !RESOURCES.contains(child.name())
-                            ? child
-                            : child.id().equals(resource)
-                                    ? change.apply(child)
-                                    : changingBelow(child, resource, change));
+            if (!RESOURCES.contains(child.name())) changed.add(child);
+            else if (child.id().equals(resource)) changed.add(change.apply(child));
+            else changed.add(changingBelow(child, resource, change));
         return changed.equals(parent.children()) ? parent : parent.withChildren(changed);
     }
 }

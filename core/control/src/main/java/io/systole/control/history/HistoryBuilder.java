@@ -27,7 +27,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     /// The decisions, by the id of their transition.
     private final Map<String, DecisionDraft> drafts = new LinkedHashMap<>();
 
-    private final List<HostEvent> hosts = new ArrayList<>();
+    private final List<HostEvent> hostEvents = new ArrayList<>();
     private final List<FalseAlarm> alarms = new ArrayList<>();
     private final List<FailedCheck> failedChecks = new ArrayList<>();
     private final List<FollowedDisks> followedDisks = new ArrayList<>();
@@ -51,7 +51,8 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     /// How long Corosync takes to give up a silent host, as the latest CIB with that value says.
     private Duration lossDelay = Duration.ZERO;
 
-    private @Nullable ClusterChanges changes;
+    /// Finds what is new in each CIB, and remembers the earlier ones for that. Null until the first CIB.
+    private @Nullable ClusterChanges changeFinder;
     private @Nullable JournalEntry last;
 
     /// The CIB on which the latest decision was made; initially the first CIB.
@@ -64,9 +65,9 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
         last = entry;
         lossDelay = LossDelay.of(document).orElse(lossDelay);
         reports.putAll(MigrationReport.all(document));
-        if (before == null || changes == null) {
+        if (before == null || changeFinder == null) {
             decidedLast = document;
-            changes = new ClusterChanges(document, entry.at());
+            changeFinder = new ClusterChanges(document, entry.at());
             downtimes.begin(document);
             drains.follow(document, entry.at());
             return;
@@ -75,14 +76,14 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
         if (entry.update().patch().isEmpty()
                 && !entry.update().version().follows(before.update().version()))
             gaps.add(new ClusterHistory.Gap(before.at(), entry.at()));
-        var news = changes.in(document, entry.at());
+        var news = changeFinder.in(document, entry.at());
         alarms.addAll(news.alarms());
         failedChecks.addAll(news.checks().failed());
         followedDisks.addAll(
                 FollowedDisks.between(before.update().document(), document, entry.at()));
-        news.hosts().forEach(event -> follow(backdated(event)));
-        for (PastOperation operation : news.operations()) follow(operation, before, entry);
-        // These are stops of incomplete domains on the targets of failed migrations.
+        news.hosts().forEach(event -> addHostEvent(backdated(event)));
+        for (PastOperation operation : news.operations()) addOperation(operation, before, entry);
+        // The removed copies are the incomplete domains that were stopped on the targets of failed migrations.
         news.removedCopies().forEach(downtimes::followRemoval);
         drains.follow(document, entry.at());
     }
@@ -90,7 +91,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     public ClusterHistory history() {
         return new ClusterHistory(
                 drafts.values().stream().map(it -> it.decision(reports)).toList(),
-                hosts,
+                hostEvents,
                 alarms,
                 failedChecks,
                 followedDisks,
@@ -108,9 +109,9 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     /// Dates the loss of a host back to when the host fell silent. The other hosts can't change the CIB until Corosync gives the
     /// silent host up, even if they have fenced it already.
     private HostEvent backdated(HostEvent event) {
-        // Any event with which resources went down is a loss, such as a fencing that the CIB shows
-        // first.
-        if (event.what() != HostEvent.Kind.LOST && event.resources().isEmpty()) return event;
+        // The CIB may show the fencing first, so an event with which resources went down counts too.
+        boolean isLoss = event.what() == HostEvent.Kind.LOST || !event.resources().isEmpty();
+        if (!isLoss) return event;
         Instant silent = event.at().minus(lossDelay);
         Instant seen = lastSeen.getOrDefault(event.host(), silent);
         return new HostEvent(
@@ -122,8 +123,8 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
                 event.by());
     }
 
-    private void follow(HostEvent event) {
-        hosts.add(event);
+    private void addHostEvent(HostEvent event) {
+        hostEvents.add(event);
         downtimes.follow(event);
         drains.follow(event);
         lastSeen.put(event.host(), event.at());
@@ -133,7 +134,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
             unfinished.values().forEach(it -> it.draft().cutOff(it.operation(), event));
     }
 
-    private void follow(PastOperation operation, JournalEntry before, JournalEntry entry) {
+    private void addOperation(PastOperation operation, JournalEntry before, JournalEntry entry) {
         lastSeen.put(operation.host(), entry.at());
         var onHost = pending.computeIfAbsent(operation.host(), _ -> new HashMap<>());
         onHost.remove(operation.resource());

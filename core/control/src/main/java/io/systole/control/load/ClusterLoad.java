@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// The measured load of all hosts with a current report, and the ranking of the moves that would relieve them. The host of a VM
 /// is taken from the CIB, not from the reports, so the loads are right as soon as a VM has moved.
 public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
-    /// The least drop in [Host#fullness] that is worth a migration.
+    /// The least *gain* that is worth a migration. A gain is the drop in [Host#fullness] of the fullest host involved.
     private static final double LEAST_GAIN = 0.05;
 
     /// The fixed cost of a migration, in MiB. It is added to the VM's memory when moves are ranked.
@@ -131,8 +131,7 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
     /// Returns the worthwhile moves. Moves from the fullest host come first. Among the moves from one host, the best has the most
     /// gain for the least memory to copy.
     public List<Move> candidates(LoadLimits limits, Predicate<Vm> mayMove) {
-        // `source` is the fullness of the VM's host, and `worth` the gain for each MiB of cost.
-        record Rated(Move move, double source, double worth) {}
+        record Rated(Move move, double sourceFullness, double gainPerCost) {}
         var found = new ArrayList<Rated>();
         for (Vm vm : vms) {
             if (!mayMove.test(vm)) continue;
@@ -153,8 +152,8 @@ public record ClusterLoad(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
         // Of equal gains, the emptiest target comes first.
         return found.stream()
                 .sorted(
-                        Comparator.comparingDouble(Rated::source)
-                                .thenComparingDouble(Rated::worth)
+                        Comparator.comparingDouble(Rated::sourceFullness)
+                                .thenComparingDouble(Rated::gainPerCost)
                                 .reversed()
                                 .thenComparingDouble(
                                         it -> host(it.move().target()).fullness(limits)))

@@ -30,13 +30,13 @@ public final class AbortPolicy {
     static Optional<AbortReason> reason(List<UrgentWork> blocked, List<UrgentWork> earlier) {
         return blocked.stream()
                 .filter(work ->
-                        work instanceof UrgentWork.Fencing
-                                || earlier.stream()
-                                                .filter(it -> it.subject().equals(work.subject()))
-                                                .count()
-                                        < MAX_ABORTS)
+                        work instanceof UrgentWork.Fencing || abortsFor(work, earlier) < MAX_ABORTS)
                 .findFirst()
                 .map(AbortReason.Delays::new);
+    }
+
+    private static long abortsFor(UrgentWork work, List<UrgentWork> earlier) {
+        return earlier.stream().filter(it -> it.subject().equals(work.subject())).count();
     }
 
     /// Returns whether the DC is unchanged. A new DC does not wait for the operations of the former DC, and may use another
@@ -53,8 +53,8 @@ public final class AbortPolicy {
                         OperationHistories.of(document).entries(host.value(), resource));
     }
 
-    /// Returns why the migration must not be aborted. One that `continuity` has not planned never is: Pacemaker's rules
-    /// restart a VM after a failed migration.
+    /// Returns why the migration must not be aborted. Besides the migration's own obstacle, the reason may be that
+    /// `continuity` has not planned it: Pacemaker's rules restart a VM after a failed migration.
     public static Optional<Obstacle> obstacle(RunningMigration migration, Snapshot now) {
         boolean isPlannedByContinuity =
                 OperationHistories.of(now.document()).migrations(migration.resource()).stream()
@@ -62,7 +62,7 @@ public final class AbortPolicy {
                                 it.isDeparture() && it.isPending() && it.isPlannedByContinuity());
         return migration
                 .obstacle()
-                .or(() -> Optional.of(Obstacle.POLICY).filter(_ -> !isPlannedByContinuity));
+                .or(() -> isPlannedByContinuity ? Optional.empty() : Optional.of(Obstacle.POLICY));
     }
 
     public static boolean isCancelled(RunningMigration migration, Snapshot cluster) {

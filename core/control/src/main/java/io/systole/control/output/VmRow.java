@@ -65,12 +65,14 @@ public record VmRow(
                 vm.migration()
                         .map(it -> Duration.between(it.began(), status.at()))
                         .filter(Duration::isPositive),
-                LeftoverDomain.about(vm.id(), status.troubles()).stream()
-                                .anyMatch(it -> it.kind() == LeftoverDomain.Kind.SUSPENDED)
-                        || status.findings().stream()
-                                .anyMatch(it ->
-                                        it.kind() == VmFinding.Kind.PAUSED
-                                                && it.resource().equals(vm.id())));
+                isSuspended(vm.id(), status));
+    }
+
+    private static boolean isSuspended(String vm, ClusterStatus status) {
+        return LeftoverDomain.about(vm, status.troubles()).stream()
+                        .anyMatch(it -> it.kind() == LeftoverDomain.Kind.SUSPENDED)
+                || status.findings().stream()
+                        .anyMatch(it -> it.kind() == VmFinding.Kind.PAUSED && it.resource().equals(vm));
     }
 
     private static VmRow of(

@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The moves and outages of one simulated transition of a [WhatIfPlanner]. Times count from the beginning of the whole plan.
+///
+/// A `TimedStep` is one operation of the transition. A `PlannedStep` sums up those of one resource for the operator.
 record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, Duration ends) {
     /// @param resources the resources whose steps are reported
     /// @param failing   resources whose live migration fails, which ends the transition
@@ -83,12 +85,11 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
         Optional<TimedStep> first = isLive ? departure.or(() -> arrival) : stop.or(() -> start);
         Optional<TimedStep> last = isLive ? arrival.or(() -> departure) : start.or(() -> stop);
         if (first.isEmpty() || last.isEmpty()) return Optional.empty();
-        Manner how =
-                isLive
-                        ? Manner.LIVE
-                        : stop.isEmpty()
-                                ? Manner.START
-                                : start.isEmpty() ? Manner.STOP : Manner.RESTART;
+        Manner how;
+        if (isLive) how = Manner.LIVE;
+        else if (stop.isEmpty()) how = Manner.START;
+        else if (start.isEmpty()) how = Manner.STOP;
+        else how = Manner.RESTART;
         boolean fails = isLive && isFailing;
         // The simulator runs the failing migration first.
         Duration starts = fails ? begins : begins.plus(first.get().begins());
@@ -96,10 +97,10 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
                 new PlannedStep(
                         resource,
                         isLive
-                                ? route(first.get(), "migrate_source")
+                                ? hostInMeta(first.get(), "migrate_source")
                                 : stop.map(PlannedTransition::host),
                         isLive
-                                ? route(first.get(), "migrate_target")
+                                ? hostInMeta(first.get(), "migrate_target")
                                 : start.map(PlannedTransition::host),
                         how,
                         starts.toSeconds(),
@@ -115,8 +116,8 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
         return steps.stream().filter(step -> step.is(task)).findFirst();
     }
 
-    private static Optional<NodeName> route(TimedStep migration, String end) {
-        return migration.step().meta(end).map(NodeName::new);
+    private static Optional<NodeName> hostInMeta(TimedStep migration, String attribute) {
+        return migration.step().meta(attribute).map(NodeName::new);
     }
 
     private static NodeName host(TimedStep step) {

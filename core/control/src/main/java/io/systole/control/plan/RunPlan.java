@@ -93,7 +93,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .orElse(Verdict.NOTHING);
     }
 
-    /// Returns why the run would get stuck at one of its hosts.
+    /// Returns why the run would get stuck at a host: it can't be emptied, fails a precheck, or can't be shut down safely.
     public Optional<String> obstacle() {
         return turns.stream()
                 .flatMap(it -> obstacle(it.drain(), List.of(it.host())).stream())

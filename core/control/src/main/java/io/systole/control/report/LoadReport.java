@@ -72,6 +72,7 @@ public record LoadReport(
     /// same values.
     public boolean canSubstituteFor(LoadReport newer) {
         if (Duration.between(at, newer.at).abs().compareTo(RENEWAL_AGE) > 0
+                // Fewer minutes mean that the measurement has begun anew.
                 || newer.minutes < minutes
                 || !capacity.equals(newer.capacity)
                 || !resources().equals(newer.resources())) return false;

@@ -46,12 +46,12 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
     }
 
     /// Shortens the refusal for a reader who has just seen the plan. The plan has shown why resources stay, so the refusal
-    /// only names them.
+    /// only names them. It keeps its full text if a VM is in doubt, which the short form does not mention.
     @Override
     public String besidePlan(ChangePlan plan, String refusal) {
         var stays = plan.impact().stays().stream().filter(it -> hosts.contains(it.node())).toList();
-        Optional<String> own = refusal(plan);
-        if (stays.isEmpty() || !plan.impact().doubts().isEmpty() || own.isEmpty()) return refusal;
+        Optional<String> fullText = refusal(plan);
+        if (stays.isEmpty() || !plan.impact().doubts().isEmpty() || fullText.isEmpty()) return refusal;
         String brief =
                 withPartlyHint(
                         "%s can NOT be emptied: %s %s there."
@@ -66,7 +66,7 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
                                                         .map(HeldResource::resource)
                                                         .toList()),
                                         stays.size() == 1 ? "stays" : "stay"));
-        return refusal.replace(own.get(), brief);
+        return refusal.replace(fullText.get(), brief);
     }
 
     @Override
@@ -95,15 +95,11 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
 
     @Override
     public Optional<String> objection(Element document) {
-        return hosts.stream()
-                        .allMatch(host ->
-                                Drain.isOn(document, host)
-                                        && Drain.cancelled(document, host).isEmpty())
-                ? Optional.of(
-                        names(hosts, ", ")
-                                + (hosts.size() == 1 ? " is" : " are")
-                                + " being drained already.")
-                : Optional.empty();
+        for (NodeName host : hosts)
+            if (!Drain.isOn(document, host) || !Drain.cancelled(document, host).isEmpty())
+                return Optional.empty();
+        return Optional.of(
+                names(hosts, ", ") + (hosts.size() == 1 ? " is" : " are") + " being drained already.");
     }
 
     @Override

@@ -38,13 +38,13 @@ public record MigrateResource(String resource, NodeName target) implements Resou
         return MigrationRule.isThere(document, resource, target) && !isLeaving(document)
                 ? Optional.of(
                         resource
-                                + (isArriving(document) ? " is migrating to " : " is on ")
+                                + (hasPendingMigration(document) ? " is migrating to " : " is on ")
                                 + target
                                 + " already.")
                 : Optional.empty();
     }
 
-    private boolean isArriving(Element document) {
+    private boolean hasPendingMigration(Element document) {
         List<String> parts = NameLookup.parts(document, resource);
         return OperationHistories.of(document).migrations().stream()
                 .anyMatch(it -> it.isPending() && parts.contains(it.resource()));
@@ -110,7 +110,8 @@ public record MigrateResource(String resource, NodeName target) implements Resou
                                 parts.contains(live.resource()) && live.to().equals(target));
         if (arrivesLive)
             return RefusalReasons.whyNotStaying(plan.after().afterTransition(), resource, target);
-        // The changed CIB has no rule for the move, because the resource is pinned.
+        // The resource does not move. If the request could add no rule because of a pin, the present
+        // cluster explains why.
         if (!MigrationRule.isUnderWay(plan.changed(), resource))
             return Optional.of(
                     WhyText.render(PlacementExplainer.whyNot(plan.before(), resource, target))

@@ -80,8 +80,8 @@ final class ResourceTracker {
         } else if (state instanceof Overlooked(var host)) {
             // The loss of the host, or a probe there, ends the wrong record. The resource then
             // counts as having been up there, and is judged below.
-            boolean hasNews = !step.histories().isMember(host) || isOnlyProbed(step, host);
-            state = hasNews ? new Up(host) : firstSeen(step);
+            boolean isRecordCorrected = !step.histories().isMember(host) || isOnlyProbed(step, host);
+            state = isRecordCorrected ? new Up(host) : firstSeen(step);
         } else if (state instanceof Up(var host) && isRestarted(step)) {
             state = stopped(step, host);
         }
@@ -166,7 +166,7 @@ final class ResourceTracker {
         if (down.isPresumed()
                 && (isSameHost
                         || arrival(step)
-                                .filter(from -> from.source().equals(it.host()))
+                                .filter(migration -> migration.source().equals(it.host()))
                                 .isPresent())) return new Up(host.get());
         return end(
                 isSameHost ? it : it.confirmed(),
@@ -187,14 +187,8 @@ final class ResourceTracker {
                         .filter(it -> it.host().equals(host) && it.hasSucceeded())
                         .findFirst()
                         .map(PastOperation::began);
-        // If continuity planned no stop and a probe is the last result, the guest had died: the
-        // probe after a failed migration found it gone. No plan caused this interruption.
         var planned =
-                step.plan()
-                        .assessment(resource)
-                        .filter(_ ->
-                                !isOnlyProbed(step, host)
-                                        || !step.plan().sparesUnderOwnPolicy(resource));
+                step.plan().assessment(resource).filter(_ -> !hasDiedUnplanned(step, host));
         if (planned.isEmpty())
             return new Down(withoutPlan(step, host, stop), /* isPresumed= */ false);
 
@@ -216,6 +210,11 @@ final class ResourceTracker {
                         Accuracy.EXACT,
                         assessment),
                 /* isPresumed= */ false);
+    }
+
+    /// Whether `continuity` planned no stop, and yet a probe has found the guest gone, as after a failed migration.
+    private boolean hasDiedUnplanned(Step step, NodeName host) {
+        return isOnlyProbed(step, host) && step.plan().sparesUnderOwnPolicy(resource);
     }
 
     /// Returns an interruption that the previous plan does not explain.
@@ -254,6 +253,7 @@ final class ResourceTracker {
                 .map(it -> plannedInterruption(plan, host, it));
     }
 
+    /// Dates an interruption to its plan. It really began earlier if the resource was down already, and otherwise later.
     private PastInterruption plannedInterruption(
             PastPlan plan, NodeName host, InterruptionAssessment assessment) {
         return new PastInterruption(

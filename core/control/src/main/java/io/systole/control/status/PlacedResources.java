@@ -125,20 +125,8 @@ final class PlacedResources {
                 primitive.agent().isFenceDevice()
                         ? Kind.FENCE_DEVICE
                         : vms.contains(id) ? Kind.VM : Kind.SERVICE;
-        // A resource that is not active yet is shown on the host of its pending operation, unless
-        // that is a monitor. A host on which it is being stopped is left out if there is another:
-        // after a live migration, a stop only cleans up on the source.
-        List<NodeName> hosts =
-                past.withoutStopping(
-                        id,
-                        status.nodes().isEmpty()
-                                ? status
-                                        .pending()
-                                        .filter(it -> !it.task().equals(Task.MONITOR))
-                                        .map(PrimitiveState.Pending::node)
-                                        .stream()
-                                        .toList()
-                                : status.nodes());
+        List<NodeName> hosts = shownHosts(id, status);
+        // After a blocked migration, the host is the end on which the resource probably runs.
         Optional<NodeName> host =
                 status.blockedMigration()
                         .map(BlockedMigration::likely)
@@ -164,6 +152,13 @@ final class PlacedResources {
                 status.keptAfterChange()
                         && host.filter(it -> ServiceCheck.isOnlyChange(view.snapshot(), id, it))
                                 .isEmpty();
+        Optional<String> note =
+                failedCheck
+                        .map(FailedCheck::because)
+                        .or(() -> note(status, state))
+                        .or(() -> awaited.map("waits for %s, which is stopped on request"::formatted))
+                        .or(() -> skippedMoveNote(id).filter(_ -> state == State.RUNNING))
+                        .or(() -> changeNote(states).filter(_ -> isChanged));
         found.add(
                 new PlacedResource(
                         id,
@@ -177,20 +172,21 @@ final class PlacedResources {
                         group,
                         migration,
                         pins.getOrDefault(group.orElse(id), List.of()),
-                        failedCheck
-                                .map(FailedCheck::because)
-                                .or(() -> note(status, state))
-                                .or(() ->
-                                        awaited.map(
-                                                "waits for %s, which is stopped on request"
-                                                        ::formatted))
-                                .or(() -> skippedMoveNote(id).filter(_ -> state == State.RUNNING))
-                                .or(() -> changeNote(states).filter(_ -> isChanged)),
+                        note,
                         isChanged,
                         twiceOn(id),
                         awaited,
                         status.managed(),
                         meta(primitive, ServiceHealth.CHECK)));
+    }
+
+    /// Returns the hosts on which a resource is shown. One that is not active yet is shown on the host of its pending
+    /// operation, unless that is a monitor. A host on which it is being stopped is left out if there is another: after a
+    /// live migration, a stop only cleans up on the source.
+    private List<NodeName> shownHosts(String id, PrimitiveState status) {
+        if (!status.nodes().isEmpty()) return past.withoutStopping(id, status.nodes());
+        var pending = status.pending().filter(it -> !it.task().equals(Task.MONITOR));
+        return past.withoutStopping(id, pending.map(PrimitiveState.Pending::node).stream().toList());
     }
 
     /// Returns the hosts of a VM that runs more than once; empty for any other.
@@ -282,13 +278,16 @@ final class PlacedResources {
         if (state == State.DOWN && serviceWaits.containsKey(status.id()))
             return Optional.of("waits for " + serviceWaits.get(status.id()).describe());
         if (!status.managed()) return Optional.of("unmanaged: the cluster may not act on it");
-        // Failed migrations are mentioned only while they matter: the resource has to leave its
-        // host, or a backoff has not ended.
+        return state == State.RUNNING ? failedMigrationsNote(status) : Optional.empty();
+    }
+
+    /// Mentions failed migrations only while they matter: the resource has to leave its host, or a backoff has not ended.
+    /// The next attempt is named only if a drain has nothing else to wait for.
+    private Optional<String> failedMigrationsNote(PrimitiveState status) {
         boolean isOnDrainedHost =
                 status.nodes().stream().anyMatch(host -> Drain.isOn(document, host));
         var failures = status.failedMigrations();
-        if (state != State.RUNNING
-                || failures.stream().noneMatch(it -> isOnDrainedHost || it.nextTry().isAfter(now)))
+        if (failures.stream().noneMatch(it -> isOnDrainedHost || it.nextTry().isAfter(now)))
             return Optional.empty();
         Optional<Instant> next =
                 failures.stream()

@@ -122,17 +122,7 @@ final class ProtectionAssessor {
     private Optional<Protection> lostHost() {
         List<NodeName> lost = cluster.hosts(host -> host.state() == HostStatus.State.LOST);
         for (NodeName host : lost) {
-            Optional<String> problem =
-                    snapshot.fencing(host)
-                            .map(_ -> "its fencing has failed")
-                            .or(() ->
-                                    cluster.fencing().stream()
-                                            .filter(it ->
-                                                    it.host().equals(host)
-                                                            && it.devices().isEmpty()
-                                                            && observed.isFencingEnabled())
-                                            .findFirst()
-                                            .map(_ -> "no fence device can reach it"));
+            Optional<String> problem = whyNotFenced(host);
             if (problem.isEmpty()) continue;
             List<String> waiting = cluster.resources(it -> it.hosts().contains(host));
             String reason =
@@ -151,7 +141,18 @@ final class ProtectionAssessor {
                                 HostStateText.afterLoss(snapshot, lost.getFirst())));
     }
 
-    /// Reports a problem that the scheduler daemon has published about itself.
+    private Optional<String> whyNotFenced(NodeName host) {
+        if (snapshot.fencing(host).isPresent()) return Optional.of("its fencing has failed");
+        boolean hasNoDevice =
+                cluster.fencing().stream()
+                        .anyMatch(it -> it.host().equals(host) && it.devices().isEmpty());
+        return hasNoDevice && observed.isFencingEnabled()
+                ? Optional.of("no fence device can reach it")
+                : Optional.empty();
+    }
+
+    /// Reports a problem that the scheduler daemon has published about itself. `UNDECIDED` means that Pacemaker's own
+    /// scheduler has no answer either, so that nothing is recovered.
     private Optional<Protection> schedulerNotice() {
         return SchedulerNotice.in(snapshot.document()).stream()
                 .findFirst()
@@ -199,16 +200,15 @@ final class ProtectionAssessor {
                         it.state() == State.DOWN
                                 || it.state() == State.STARTING
                                 || it.state() == State.STOPPING);
-        if (!down.isEmpty() && down.equals(cluster.resources(it -> it.waitsFor().isPresent())))
-            return Optional.of(stoppedOnRequest(down));
-        if (!down.isEmpty())
-            return Optional.of(
-                    atRisk(
-                            subject(down, "does", "do")
-                                    + " not run"
-                                    + (view.isSettled() ? "" : ", and changes are under way"),
-                            why(down)));
-        return Optional.empty();
+        if (down.isEmpty()) return Optional.empty();
+        List<String> behindRequestedStop = cluster.resources(it -> it.waitsFor().isPresent());
+        if (down.equals(behindRequestedStop)) return Optional.of(stoppedOnRequest(down));
+        return Optional.of(
+                atRisk(
+                        subject(down, "does", "do")
+                                + " not run"
+                                + (view.isSettled() ? "" : ", and changes are under way"),
+                        why(down)));
     }
 
     /// Reports resources that are down only because an operator has stopped what they need.

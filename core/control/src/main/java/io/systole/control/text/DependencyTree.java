@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Formats the dependencies between resources for `systole depend`, as an indented tree in which each ordering appears once.
 ///
@@ -51,21 +50,24 @@ public final class DependencyTree {
         var nonRoots = new HashSet<String>();
         for (Ordering it : orderings) {
             dependants.computeIfAbsent(it.first(), _ -> new ArrayList<>()).add(it);
+            // The dependant of a clone may still be a root.
             if (!graph.isCloned(it.first())) nonRoots.add(it.then());
         }
         // The real roots come first, then all other resources that have not been shown: a cycle,
         // which another tool may have written, has no root.
-        for (String root :
-                Stream.concat(
-                                dependants.keySet().stream().filter(it -> !nonRoots.contains(it)),
-                                dependants.keySet().stream())
-                        .toList())
-            for (roots.add(root); !roots.isEmpty(); ) {
-                String next = roots.remove();
-                if (shown.contains(next)) continue;
-                text.paragraph("  ", next);
-                addBelow(next, /* depth= */ 2);
-            }
+        for (String root : dependants.keySet()) if (!nonRoots.contains(root)) addTrees(root);
+        for (String root : dependants.keySet()) addTrees(root);
+    }
+
+    /// Adds the tree of a root unless it has been shown, and then the trees that continue its overlong chains.
+    private void addTrees(String root) {
+        roots.add(root);
+        while (!roots.isEmpty()) {
+            String next = roots.remove();
+            if (shown.contains(next)) continue;
+            text.paragraph("  ", next);
+            addBelow(next, /* depth= */ 2);
+        }
     }
 
     private void addBelow(String resource, int depth) {

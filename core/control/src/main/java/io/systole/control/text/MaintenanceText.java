@@ -71,8 +71,10 @@ public final class MaintenanceText {
         Optional<String> rebootAdvice =
                 current.filter(host -> MaintenanceRun.formerBoot(document, host).isPresent())
                         .map(host -> notBack(document, host, waited(cluster, host)));
+        Optional<NodeName> readyForWork =
+                current.filter(host -> MaintenanceRun.of(document).get(host) == State.WORKING);
         String skipAdvice =
-                current.filter(host -> MaintenanceRun.of(document).get(host) == State.WORKING)
+                readyForWork
                         .map(
                                 ". To put %s back in service as it is: systole maintenance skip"
                                         ::formatted)
@@ -85,16 +87,14 @@ public final class MaintenanceText {
                             .orElse(interrupted + skipAdvice));
         }
         if (rebootAdvice.isPresent()) return rebootAdvice;
-        // The advice to skip is empty if no host is ready for its work. The run then needs the
-        // operator only if it waits for consent.
-        if (skipAdvice.isEmpty()) return unaccepted(document);
-        // The host is ready for its work. An operator must resume the run if that work has failed
-        // or was interrupted. If no command drives the run, the same holds when a reboot is
-        // required or the run was aborted.
+        // While no host is ready for its work, the run needs the operator only for consent.
+        if (readyForWork.isEmpty()) return unaccepted(document);
+        // An operator must resume the run if the work has failed or was interrupted, which is any
+        // remark but `ABORTED`. Without a running command, a reboot or an abort needs the operator too.
+        List<Remark> remarks = MaintenanceRun.remarks(cluster, readyForWork.get());
         boolean needsOperator =
-                (options.reboots() && !options.hasCommand())
-                        || MaintenanceRun.remarks(cluster, current.orElseThrow()).stream()
-                                .anyMatch(it -> it != Remark.ABORTED || !options.hasCommand());
+                remarks.stream().anyMatch(it -> it != Remark.ABORTED)
+                        || (!options.hasCommand() && (options.reboots() || !remarks.isEmpty()));
         // The suggested command has at least one of --reboot and --work.
         var resumed =
                 new RunOptions(
