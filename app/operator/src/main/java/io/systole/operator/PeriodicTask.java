@@ -60,10 +60,10 @@ record PeriodicTask(
     /// Returns the time to add to the pause, given the durations of the last two steps. A task that keeps being slow on an
     /// overloaded host rests twice as long as it works. A single long step is real work, and delays nothing.
     static Duration rest(Duration previous, Duration latest, Supplier<HostSlowness> slowness) {
-        Duration usual = Collections.min(List.of(previous, latest));
-        return usual.compareTo(SLOW_STEP) < 0 || !slowness.get().isOverloaded()
+        Duration shorter = Collections.min(List.of(previous, latest));
+        return shorter.compareTo(SLOW_STEP) < 0 || !slowness.get().isOverloaded()
                 ? Duration.ZERO
-                : Collections.min(List.of(usual.multipliedBy(2), LONGEST_REST));
+                : Collections.min(List.of(shorter.multipliedBy(2), LONGEST_REST));
     }
 
     void runOnce() {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Range;
 /// It replaces picocli's annotations, because scanning for them slows down each start.
 public final class Options {
     private final List<ArgSpec> declared = new ArrayList<>();
-    private int positional;
+    private int positionalCount;
 
     public void addTo(CommandSpec command) {
         declared.forEach(command::add);
@@ -34,7 +34,7 @@ public final class Options {
     public <T> Value<T> positional(String arity, Class<T> type, String label, String description) {
         var spec =
                 PositionalParamSpec.builder()
-                        .index(String.valueOf(positional++))
+                        .index(String.valueOf(positionalCount++))
                         .arity(arity)
                         .required(Range.valueOf(arity).min() > 0)
                         .type(type)

@@ -51,13 +51,13 @@ final class FenceConfirmCommand extends ClusterCommand {
         String risk =
                 "If %s still runs, its VMs run twice and destroy their disks.".formatted(target);
         if (plan.isGiven()) {
-            List<String> there = Drain.movableOn(cluster.document(), target);
+            List<String> toRecover = Drain.movableOn(cluster.document(), target);
             out().printf(
                             "%s would count as off%s. %s%n",
                             target,
-                            there.isEmpty()
+                            toRecover.isEmpty()
                                     ? ""
-                                    : ", and the cluster would recover " + String.join(", ", there),
+                                    : ", and the cluster would recover " + String.join(", ", toRecover),
                             risk);
             // The exit codes LIVE and OUTAGE are 10 and 11 in the list above.
             return ExitCodes.LIVE;

@@ -60,7 +60,7 @@ public final class CibFiles {
         if (isPiped) newest.within(limits).search(System.in, title);
         else newest.within(limits).search(Path.of(name));
         var problems = newest.unreadable().stream().map(it -> it.name() + ": " + it.why()).toList();
-        String none =
+        String noCibMessage =
                 title
                         + ": there is no cib.xml and no pe-input file in this directory or archive."
                         + " Make one on a host of the cluster: cibadmin --query > cib.xml";
@@ -69,7 +69,7 @@ public final class CibFiles {
                         .orElseThrow(() ->
                                 new Failure(
                                         Failure.NO_INPUT,
-                                        problems.isEmpty() ? none : String.join("\n", problems)));
+                                        problems.isEmpty() ? noCibMessage : String.join("\n", problems)));
         problems.forEach(notes::println);
         if (!text.name().equals(title))
             notes.println(
@@ -87,8 +87,8 @@ public final class CibFiles {
         if (parsed instanceof XmlTreeReader.Parsed.Tree(var root)
                 && CibReader.refusals(root, text.name()).isEmpty()) return root;
         // The user may have given another kind of file; then say what it is.
-        var other = WrongInputDetector.recognise(text);
-        if (other.isPresent()) throw new Failure(Failure.CONFIGURATION, other.get().toString());
+        var wrongInput = WrongInputDetector.recognise(text);
+        if (wrongInput.isPresent()) throw new Failure(Failure.CONFIGURATION, wrongInput.get().toString());
         return switch (parsed) {
             case XmlTreeReader.Parsed.Tree(var root) ->
                     throw new Failure(

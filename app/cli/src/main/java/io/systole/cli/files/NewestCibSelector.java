@@ -74,6 +74,7 @@ public final class NewestCibSelector {
     }
 
     private static Rank rank(SearchResult.Text file) {
+        // This charset has a character for each byte, so an index in the text is a byte offset.
         String text = new String(file.bytes(), StandardCharsets.ISO_8859_1);
         int start = Math.max(0, text.indexOf("<cib"));
         var version =

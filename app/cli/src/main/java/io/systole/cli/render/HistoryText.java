@@ -88,6 +88,7 @@ public record HistoryText(ZoneId zone) {
                                 sentence(movement),
                                 explained.because().stream().findFirst().orElse("")));
             }
+        // Rows of the same second keep the order in which they were added above.
         rows.sort(Comparator.comparingLong(row -> row.at().getEpochSecond()));
         var cells = new ArrayList<List<String>>();
         cells.add(List.of("N", "WHEN", "WHAT", "WHY"));
@@ -158,20 +159,20 @@ public record HistoryText(ZoneId zone) {
         String what =
                 switch (movement.manner()) {
                     case MIGRATED -> "%s migrated live from %s to %s".formatted(resource, from, to);
-                    case RESTARTED ->
-                            movement.isAfterLoss()
-                                    ? "%s went down with %s and started on %s"
-                                            .formatted(resource, from, to)
-                                    : from.equals(to)
-                                            ? "%s restarted on %s".formatted(resource, to)
-                                            : "%s stopped on %s and started on %s"
-                                                    .formatted(resource, from, to);
+                    case RESTARTED -> {
+                        if (movement.isAfterLoss())
+                            yield "%s went down with %s and started on %s"
+                                    .formatted(resource, from, to);
+                        if (from.equals(to)) yield "%s restarted on %s".formatted(resource, to);
+                        yield "%s stopped on %s and started on %s".formatted(resource, from, to);
+                    }
                     case STARTED -> "%s started on %s".formatted(resource, to);
                     case STOPPED -> "%s stopped on %s".formatted(resource, from);
                     case PROMOTED -> "%s promoted on %s".formatted(resource, to);
                     case DEMOTED -> "%s demoted on %s".formatted(resource, to);
                 };
-        // The next two phrases describe a movement that has failed or not finished.
+        // The next two phrases describe a movement that has failed or not finished, as in
+        // "web[ stopped on xen1 and] could not [start on xen2]".
         String attempt =
                 movement.manner() == Movement.Manner.MIGRATED
                         ? "migrate from %s to %s".formatted(from, to)

@@ -62,10 +62,10 @@ public final class CleanupCommand extends ClusterCommand {
         if (plan.isGiven()) return risk.isPresent() ? ExitCodes.OUTAGE : ExitCodes.LIVE;
         // A clean-up aborts the running transition, which may break a migration. --yes does not
         // override this.
-        var danger = cluster.danger(cluster.document());
-        if (danger.isPresent())
+        var harmToMigration = cluster.danger(cluster.document());
+        if (harmToMigration.isPresent())
             throw new Failure(
-                    ExitCodes.BLOCKED, danger.get().refusal() + ".\nNothing has been changed.");
+                    ExitCodes.BLOCKED, harmToMigration.get().refusal() + ".\nNothing has been changed.");
         if (risk.isPresent() && !yes.isGiven())
             RequestExecution.ask("Clean up %s now?".formatted(name), "accept that risk");
         HostControl hosts = cluster.cluster();

@@ -109,12 +109,12 @@ record ReviewHtml(ReviewSentences words) {
                 words.time(it.began()),
                 it.resource(),
                 ReviewSentences.length(it),
-                what(it),
+                whatHappened(it),
                 it.diagnosis().continuity().spares() ? "spared" : "dim",
                 ReviewSentences.alternative(it));
     }
 
-    private static Markup what(PastInterruption it) {
+    private static Markup whatHappened(PastInterruption it) {
         InterruptionAssessment assessment = it.diagnosis();
         if (assessment.input().isEmpty()) return Markup.of("{}", ReviewSentences.what(it));
         return Markup.of(

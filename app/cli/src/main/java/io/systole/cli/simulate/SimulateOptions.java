@@ -147,11 +147,9 @@ final class SimulateOptions {
     /// Returns whether the plan is also executed in simulation. It is, except in the format of `crm_simulate`, where an
     /// option must ask for that.
     private Depth depth() {
-        if (simulate.isGiven()
-                || inPlace.isGiven()
-                || !failures.given().isEmpty()
-                || !isCrmSimulateFormat()) return Depth.EXECUTION;
-        return Depth.PLAN;
+        boolean asksForExecution =
+                simulate.isGiven() || inPlace.isGiven() || !failures.given().isEmpty();
+        return asksForExecution || !isCrmSimulateFormat() ? Depth.EXECUTION : Depth.PLAN;
     }
 
     private Policy policy(Cib cib, EffectiveTime time, Instant present) {

@@ -80,21 +80,11 @@ final class EditCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (sync.isGiven() ? file.given().isPresent() : names.given().size() != 1)
-            throw new Failure(Failure.USAGE, "Name one VM to edit, or use --sync without --file.");
-        if (fromGuest.isGiven() && (sync.isGiven() || file.given().isPresent()))
-            throw new Failure(
-                    Failure.USAGE, "--from-guest can't be combined with --file or --sync.");
-        if (!state().resets().isEmpty() && names.given().size() != 1)
-            throw new Failure(Failure.USAGE, "Name the one VM whose state is to be reset.");
+        checkUsage();
         var hosts = TargetHosts.of(this);
         List<Guest> guests = PrecheckPolicy.defined(hosts.cluster.snapshot(), hosts.here);
-        names.given()
-                .forEach(it ->
-                        known(
-                                "VM of libvirt or Xen",
-                                it,
-                                guests.stream().map(Guest::resource).toList()));
+        List<String> vmNames = guests.stream().map(Guest::resource).toList();
+        for (String name : names.given()) known("VM of libvirt or Xen", name, vmNames);
         List<ConfiguredVm> vms = ConfiguredVm.among(hosts, guests, names.given());
         // A trivial call, which only finds out which hosts answer.
         hosts.survey(new Call(Verb.LOCATE, "/"));
@@ -104,8 +94,8 @@ final class EditCommand extends ClusterCommand {
         ConfiguredVm vm = vms.getFirst();
         if (sync.isGiven()) return distributeNamedCopy(hosts, vm, readCopies(hosts, vms));
         Optional<String> overwriting = VmResources.overwritingParameter(vm.guest());
-        // Such a resource agent saves the guest's XML to the definition file itself, so for
-        // --from-guest it is enough to distribute that file.
+        // With such a parameter the resource agent saves the guest's XML to the definition file
+        // itself. So for --from-guest it is enough to distribute that file, and an edit is refused.
         if (overwriting.isPresent()
                 && fromGuest.isGiven()
                 && vm.guest().kind().has(GuestCapability.ADOPTED_DEVICES))
@@ -119,6 +109,16 @@ final class EditCommand extends ClusterCommand {
         return file.given().isPresent()
                 ? replace(hosts, vm, file.given().get(), readCopies(hosts, vms))
                 : editInEditor(hosts, vm);
+    }
+
+    private void checkUsage() {
+        if (sync.isGiven() ? file.given().isPresent() : names.given().size() != 1)
+            throw new Failure(Failure.USAGE, "Name one VM to edit, or use --sync without --file.");
+        if (fromGuest.isGiven() && (sync.isGiven() || file.given().isPresent()))
+            throw new Failure(
+                    Failure.USAGE, "--from-guest can't be combined with --file or --sync.");
+        if (!state().resets().isEmpty() && names.given().size() != 1)
+            throw new Failure(Failure.USAGE, "Name the one VM whose state is to be reset.");
     }
 
     private Optional<NodeName> namedHost(TargetHosts hosts) {
@@ -222,7 +222,7 @@ final class EditCommand extends ClusterCommand {
                 needs.put(vm.id(), result.storage());
         });
         remarks.addAll(0, update.remarks());
-        return run(hosts, new SyncDefinitions(differing, needs, remarks), update);
+        return submit(hosts, new SyncDefinitions(differing, needs, remarks), update);
     }
 
     /// Distributes the copy that `--from` names. If the guest runs and the copy was edited by hand, the copy is treated as an
@@ -230,18 +230,18 @@ final class EditCommand extends ClusterCommand {
     private int distributeNamedCopy(TargetHosts hosts, ConfiguredVm vm, DefinitionCopies copies)
             throws InterruptedException {
         var chosen = current(hosts, vm, copies);
-        Optional<DefinitionCopy> own =
+        Optional<DefinitionCopy> differingOnGuestHost =
                 vm.host()
                         .map(copies.of(vm.file())::get)
                         .filter(it -> !it.digest().equals(chosen.copy().digest()));
-        // `own` is the differing copy on the guest's host. A copy edited by hand has no version.
-        if (own.isEmpty() || chosen.copy().version().isPresent())
+        // A copy edited by hand has no version.
+        if (differingOnGuestHost.isEmpty() || chosen.copy().version().isPresent())
             return sync(hosts, List.of(vm), copies);
-        var edit = new DefinitionEdit(hosts, vm, own, force.isGiven());
+        var edit = new DefinitionEdit(hosts, vm, differingOnGuestHost, force.isGiven());
         Definition definition =
                 DefinitionLoader.parse(
                         vm.kind(), chosen.copy().text(), chosen.host() + ":" + vm.file());
-        return run(hosts, edit, edit.to(definition), copies, chosen.host().value());
+        return checkAndSubmit(hosts, edit, edit.to(definition), copies, chosen.host().value());
     }
 
     /// Opens the definition in the editor, and applies the result. After a failure, or with `--plan`, the edited file is
@@ -290,7 +290,7 @@ final class EditCommand extends ClusterCommand {
         Definition definition =
                 DefinitionLoader.validate(hosts, vm.kind(), text, source.toString());
         var edit = new DefinitionEdit(hosts, vm, before, force.isGiven());
-        return run(
+        return checkAndSubmit(
                 hosts,
                 edit,
                 edit.to(definition),
@@ -306,13 +306,13 @@ final class EditCommand extends ClusterCommand {
         DefinitionEdit.Change adopted = edit.toGuest();
         if (adopted.definition().text().equals(before.text()))
             return sync(hosts, List.of(vm), copies);
-        return run(hosts, edit, adopted, copies, "the running guest");
+        return checkAndSubmit(hosts, edit, adopted, copies, "the running guest");
     }
 
     /// Checks an edit, and submits it.
     ///
     /// @param origin where the new text comes from, as the plan shows it
-    private int run(
+    private int checkAndSubmit(
             TargetHosts hosts,
             DefinitionEdit edit,
             DefinitionEdit.Change wanted,
@@ -324,11 +324,11 @@ final class EditCommand extends ClusterCommand {
                 new StorageLocator(
                         hosts, LibvirtTakeover.sources(wanted.definition(), stateDirectory()));
         var update = new DefinitionUpdate(hosts, copies, storage, state());
-        return run(hosts, edit.request(wanted, storage, update, origin), update);
+        return submit(hosts, edit.request(wanted, storage, update, origin), update);
     }
 
     /// Submits the request, and writes the files on the hosts once the CIB has been changed.
-    private int run(TargetHosts hosts, Request request, DefinitionUpdate update)
+    private int submit(TargetHosts hosts, Request request, DefinitionUpdate update)
             throws InterruptedException {
         return new RequestExecution(hosts.cluster, change, this)
                 .run(

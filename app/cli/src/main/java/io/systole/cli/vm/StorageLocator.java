@@ -15,7 +15,6 @@ import io.systole.control.vm.StorageResources;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +43,8 @@ final class StorageLocator {
         this.locations = hosts.read(hosts.online(), _ -> calls);
     }
 
-    /// Returns the paths that the other methods query for a definition: each file or device, and its directory.
+    /// Returns the paths that the other methods query for a definition: each file or device, and its directory. A bridge
+    /// has no path, nor has a `HOST_DISK`, which is a device of one host.
     static Stream<String> sources(List<HostUse> uses) {
         return uses.stream()
                 .filter(it ->
@@ -75,7 +75,7 @@ final class StorageLocator {
                     ExitCodes.BLOCKED,
                     "%s lies on %s, which runs nowhere. Start that first."
                             .formatted(path, resource.orElseThrow()));
-        withAccess.sort(Comparator.comparing(it -> !it.equals(preferred)));
+        if (withAccess.remove(preferred)) withAccess.addFirst(preferred);
         return withAccess;
     }
 
@@ -120,6 +120,7 @@ final class StorageLocator {
         on(home).resource(source)
                 .ifPresent(it -> lacking.retainAll(ActiveOnHost.hosts(document, it)));
         lacking.removeIf(it -> on(it).locate(source).exists());
+        // A file that even the home host lacks is reported as missing, not as local.
         if (use.isData() && on(home).isLocal(source) && !lacking.contains(home))
             return Optional.of(
                     "its %s %s is local to %s (%s). Move it to shared storage."

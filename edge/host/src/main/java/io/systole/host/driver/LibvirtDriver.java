@@ -44,14 +44,14 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
     final HostSystem host;
     private final String uri;
     private final LibvirtGuests guests;
-    private final LibvirtRunDirectory running;
+    private final LibvirtRunDirectory runDirectory;
     private final ComparisonCache comparisons = new ComparisonCache();
 
     LibvirtDriver(HostSystem host, String uri, LibvirtGuests guests) {
         this.host = host;
         this.uri = uri;
         this.guests = guests;
-        this.running = LibvirtRunDirectory.of(host.root(), uri);
+        this.runDirectory = LibvirtRunDirectory.of(host.root(), uri);
     }
 
     @Override
@@ -62,7 +62,7 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
     /// Returns whether libvirt should be queried: the URI is local, and status files show running domains. A needless query
     /// would start libvirt. A remote hypervisor is never queried, because every host would report its domains as its own.
     boolean mayHaveGuests() {
-        return uri.matches("\\w+(\\+unix)?:///(system)?") && running.mayHaveGuests();
+        return uri.matches("\\w+(\\+unix)?:///(system)?") && runDirectory.mayHaveGuests();
     }
 
     /// Runs a command of `virsh` that changes nothing.
@@ -139,7 +139,7 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
 
     /// Returns this hypervisor's directory below one of libvirt's. It has the same name in all of them.
     private Path directory(String parent) {
-        return host.root().resolve(parent).resolve(String.valueOf(running.path().getFileName()));
+        return host.root().resolve(parent).resolve(String.valueOf(runDirectory.path().getFileName()));
     }
 
     @Override
@@ -164,20 +164,21 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
         return List.of("virsh", "--readonly", "--connect", remote, "hostname");
     }
 
-    /// Returns the target's URI as the resource agent builds it.
+    /// Returns the target's URI as the resource agent builds it. A network suffix such as `-mig` follows the short name:
+    /// `kvm1.lan` becomes `kvm1-mig.lan`. A user that is not a plain login name is left out.
     private String remoteUri(Map<String, String> parameters, String target) {
         String given = parameters.getOrDefault("remoteuri", "");
         if (!given.isEmpty()) return given.replace("%n", target);
         String transport = parameters.getOrDefault("migration_transport", "");
         String user = parameters.getOrDefault("migration_user", "");
-        String name = target.replaceFirst("\\..*", "");
+        String shortName = target.replaceFirst("\\..*", "");
         return "%s%s://%s%s/system"
                 .formatted(
                         uri.replaceFirst(":.*", ""),
                         transport.isEmpty() ? "" : "+" + transport,
                         user.matches("[a-z][a-z0-9-]*") ? user + "@" : "",
-                        name
+                        shortName
                                 + parameters.getOrDefault("migration_network_suffix", "")
-                                + target.substring(name.length()));
+                                + target.substring(shortName.length()));
     }
 }

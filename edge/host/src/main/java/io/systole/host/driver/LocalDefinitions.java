@@ -44,8 +44,8 @@ public final class LocalDefinitions {
         return read(vm.definition().orElse(""), Definition.Kind.of(vm.kind()));
     }
 
-    /// Like [#of], for a caller that asks each second. A file on shared storage may be a few seconds old, and older while that
-    /// storage hangs.
+    /// Like [#of], for a caller that asks each second. For a file on shared storage the result may be a few seconds old, and
+    /// older while that storage hangs.
     public Optional<Entry> recent(Guest vm) throws IOException {
         String file = vm.definition().orElse("");
         Cached known = cache.get(file);

@@ -72,7 +72,7 @@ final class QemuDriver extends LibvirtDriver {
                 (long) (values.getOrDefault("balloon.rss", memory) / 1024));
     }
 
-    /// Blocks during the guest's final pause.
+    /// Returns the state of the domain's migration. The call blocks during the guest's final pause.
     @Override
     public Job job(String domain) throws IOException {
         Map<String, Long> values;
@@ -85,18 +85,16 @@ final class QemuDriver extends LibvirtDriver {
             throw failure;
         }
         long total = values.getOrDefault("memory_total", 0L);
+        // libvirt reports no amount of memory unless a job is copying it.
         if (total == 0) return new Hypervisor.Idle();
         long remaining = Math.min(total, values.getOrDefault("memory_remaining", total));
         OptionalLong rate = above(0, values.get("memory_bps"));
-        // The progress has the share that is done, the rate, the seconds left, the round (only
-        // after the first) and the throttle.
+        OptionalLong secondsLeft = rate.stream().map(it -> remaining / it).findFirst();
+        OptionalLong repeatedRound = above(1, values.get("memory_iteration"));
+        OptionalLong throttle = above(0, values.get("auto_converge_throttle"));
         return new Hypervisor.Copying(
                 new MigrationProgress(
-                        1 - (double) remaining / total,
-                        rate,
-                        rate.stream().map(it -> remaining / it).findFirst(),
-                        above(1, values.get("memory_iteration")),
-                        above(0, values.get("auto_converge_throttle"))),
+                        1 - (double) remaining / total, rate, secondsLeft, repeatedRound, throttle),
                 remaining,
                 values.getOrDefault("memory_processed", 0L),
                 Duration.ofMillis(values.getOrDefault("downtime", 0L)));
@@ -107,7 +105,7 @@ final class QemuDriver extends LibvirtDriver {
         return value != null && value > limit ? OptionalLong.of(value) : OptionalLong.empty();
     }
 
-    /// libvirt measures the pause with the clocks of both hosts.
+    /// Returns the pause of the last completed migration. libvirt measures it with the clocks of both hosts.
     @Override
     public Optional<Duration> lastPause(String domain) throws IOException {
         String answer =
@@ -186,7 +184,7 @@ final class QemuDriver extends LibvirtDriver {
                         && awaitRunning(domain)) host.signal(virsh, "TERM");
     }
 
-    /// Returns whether the guest runs without a job within two seconds.
+    /// Waits up to two seconds for the abort to take effect, and returns whether the guest runs here without a job.
     private boolean awaitRunning(String domain) throws IOException, InterruptedException {
         for (int i = 0; i < 10; i++) {
             if (hasJobLine(domain, "Job type: *None")

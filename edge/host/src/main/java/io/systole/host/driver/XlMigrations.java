@@ -78,7 +78,7 @@ final class XlMigrations {
         Start start = starts.get(domain);
         if (start == null || !start.sender.equals(senders.getFirst().id())) {
             // xl lists the memory in MiB.
-            long memory = row(domain).map(it -> it.counter().memory() << 20).orElse(0L);
+            long memory = xlListRow(domain).map(it -> it.counter().memory() << 20).orElse(0L);
             if (memory == 0) return new Hypervisor.Idle();
             start = new Start(senders.getFirst().id(), memory, now, sent);
             starts.put(domain, start);
@@ -116,14 +116,14 @@ final class XlMigrations {
         boolean isRunning = false;
         try {
             host.signal(transport, "STOP");
-            isRunning = row(domain).filter(it -> it.state() == State.RUNNING).isPresent();
+            isRunning = xlListRow(domain).filter(it -> it.state() == State.RUNNING).isPresent();
         } finally {
             host.signal(transport, isRunning ? "KILL" : "CONT");
         }
         if (!isRunning) throw new IOException("the migration is in its last step");
     }
 
-    private Optional<Xl.Row> row(String domain) throws IOException {
+    private Optional<Xl.Row> xlListRow(String domain) throws IOException {
         return new Xl(host).list().stream().filter(it -> it.name().equals(domain)).findFirst();
     }
 

@@ -55,8 +55,8 @@ public final class FactReporter {
     private final StrayFinder strays;
     private final JobFinder jobs = new JobFinder();
 
-    /// When the files are checked next. Both schedules poll once after a `request`, and often for a while after an `alert`.
-    /// The argument is the interval after an alert.
+    /// When the files are checked and the domains are listed next. A schedule polls once after a `request`. After an `alert`
+    /// it polls for a while at the interval that is given here, so that a fact is soon confirmed or withdrawn.
     private final PollSchedule fileSchedule = new PollSchedule(Duration.ofSeconds(2));
 
     private final PollSchedule domainSchedule = new PollSchedule(Duration.ZERO);
@@ -89,6 +89,7 @@ public final class FactReporter {
         this.log = log;
         this.defects = new DefectFinder(host);
         this.strays = new StrayFinder(host);
+        // Keep the reports of the daemon's former run until the first poll, so that there is no gap.
         strays.takeOver(cluster.get().document());
     }
 
@@ -131,9 +132,9 @@ public final class FactReporter {
         Optional<Map<Guest, GuestName>> names = beginPollIfDue(before);
         if (names.isEmpty()) return;
         try {
-            listed(before, names.get(), names.get().isEmpty() ? Map.of() : listDomains(before));
+            pollSucceeded(before, names.get(), names.get().isEmpty() ? Map.of() : listDomains(before));
         } catch (IOException failure) {
-            failed(before, String.valueOf(failure.getMessage()));
+            pollFailed(before, String.valueOf(failure.getMessage()));
         }
     }
 
@@ -174,7 +175,7 @@ public final class FactReporter {
     }
 
     /// Takes the result of a poll of the domains, and publishes the facts.
-    private synchronized void listed(
+    private synchronized void pollSucceeded(
             Snapshot before, Map<Guest, GuestName> names, Map<String, StrayFinder.State> found) {
         Snapshot now = cluster.get();
         var byVm = new LinkedHashMap<String, GuestName>();
@@ -185,8 +186,9 @@ public final class FactReporter {
         finishPoll(before, now);
     }
 
-    /// Reports only the second failure in a row, because the first may be a restart of libvirt.
-    private synchronized void failed(Snapshot before, String cause) {
+    /// Handles a failed poll. The first failure may be a restart of libvirt, so the poll is only repeated soon. From the
+    /// second on, the failure is reported, and the reports of stray guests are withdrawn.
+    private synchronized void pollFailed(Snapshot before, String cause) {
         Snapshot now = cluster.get();
         if (listFailure.isEmpty()) domainSchedule.alert(now.now());
         else {
@@ -229,7 +231,7 @@ public final class FactReporter {
         if (publishesDefects) facts.addAll(defects.defects());
         try {
             attribute.update(facts, PublishedFacts.of(now.document(), host), now.now());
-            log(facts.stream().filter(it -> !(it instanceof HostFact.Busy)).toList());
+            logChanges(facts.stream().filter(it -> !(it instanceof HostFact.Busy)).toList());
             if (listFailure.isEmpty()) status.succeeded();
         } catch (ToolException failure) {
             status.failed(
@@ -240,7 +242,7 @@ public final class FactReporter {
     }
 
     /// Logs a line for each new stray guest, but only one for all new defects: a new host may lack a thousand definitions.
-    private void log(List<HostFact> facts) {
+    private void logChanges(List<HostFact> facts) {
         if (facts.equals(logged)) return;
         var known = Set.copyOf(logged);
         var problems = new ArrayList<MigrationProblem>();

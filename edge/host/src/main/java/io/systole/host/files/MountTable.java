@@ -75,6 +75,7 @@ public final class MountTable {
         Path current = Path.of("/");
         for (int links = 0; !names.isEmpty(); ) {
             current = current.resolve(names.remove()).normalize();
+            // Past the limit, or on a mount that may hang, a name is taken as it is.
             if (links == MAX_LINKS || innermostMount(current).filter(Mount::mayHang).isPresent())
                 continue;
             Optional<Path> target = linkTarget(current);

@@ -87,6 +87,7 @@ public final class LoadReporter {
         return hasReported ? INTERVAL : FIRST_INTERVAL;
     }
 
+    /// Reads the reports of all hosts, because a VM that has just arrived takes its mean from its former host's report.
     private static List<LoadReport> read(PacemakerTools tools, Element document)
             throws ToolException {
         Map<NodeName, LoadReport> reports = tools.reports(LoadReport.TYPE);

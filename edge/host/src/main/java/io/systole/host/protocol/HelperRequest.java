@@ -35,7 +35,7 @@ public sealed interface HelperRequest {
 
     /// Runs the prechecks of the VMs' files, and installs or removes libvirt's hook. The answer has `PrecheckResult`s.
     ///
-    /// @param running those of the VMs that run on this host
+    /// @param running those of the VMs that run on this host; the line marks them with `+`
     record Check(String token, List<String> vms, Set<String> running) implements AboutFiles {
         @Override
         public String format() {
@@ -56,7 +56,7 @@ public sealed interface HelperRequest {
     record Copies(String token, Map<String, DefinitionVersion> versions) implements AboutFiles {
         @Override
         public String format() {
-            return line("copies " + token, words(versions));
+            return line("copies " + token, versionWords(versions));
         }
     }
 
@@ -65,7 +65,7 @@ public sealed interface HelperRequest {
             implements AboutFiles {
         @Override
         public String format() {
-            return line("fetch " + token + " " + word(hosts), words(versions));
+            return line("fetch " + token + " " + hostList(hosts), versionWords(versions));
         }
     }
 
@@ -75,7 +75,7 @@ public sealed interface HelperRequest {
             implements AboutFiles {
         @Override
         public String format() {
-            return line("images " + token + " " + word(hosts), words(Map.of(vm, current)));
+            return line("images " + token + " " + hostList(hosts), versionWords(Map.of(vm, current)));
         }
     }
 
@@ -91,8 +91,8 @@ public sealed interface HelperRequest {
         @Override
         public String format() {
             return line(
-                    "follow " + token + " " + word(hosts),
-                    Stream.concat(words(Map.of(vm, current)), devices.stream()));
+                    "follow " + token + " " + hostList(hosts),
+                    Stream.concat(versionWords(Map.of(vm, current)), devices.stream()));
         }
     }
 
@@ -153,8 +153,8 @@ public sealed interface HelperRequest {
         }
     }
 
-    /// Destroys a domain that a failed migration of `xl` has left. The id counts, because a retry may have given the name to
-    /// another domain.
+    /// Destroys a domain that a failed migration of `xl` has left. The id identifies it, because a retry may have given the
+    /// name to another domain.
     record RemoveLeftover(int id, String name) implements HelperRequest {
         @Override
         public String format() {
@@ -212,6 +212,7 @@ public sealed interface HelperRequest {
     }
 
     private static Follow follow(Deque<String> words) {
+        // The line begins with the same words as that of `Images`.
         Images start = images(words);
         return new Follow(start.token, start.hosts, start.vm, start.current, List.copyOf(words));
     }
@@ -222,8 +223,8 @@ public sealed interface HelperRequest {
         return Integer.parseInt(word);
     }
 
-    /// Returns the hosts as one word, even if there are none.
-    private static String word(List<String> hosts) {
+    /// Returns the hosts as one word. The trailing comma keeps the word from being empty if there are none.
+    private static String hostList(List<String> hosts) {
         return String.join(",", hosts) + ",";
     }
 
@@ -232,7 +233,7 @@ public sealed interface HelperRequest {
     }
 
     /// Returns a word `VM:NUMBER:DIGEST` for each version.
-    private static Stream<String> words(Map<String, DefinitionVersion> versions) {
+    private static Stream<String> versionWords(Map<String, DefinitionVersion> versions) {
         return versions.entrySet().stream()
                 .map(it -> it.getKey() + ":" + it.getValue().format().replace(' ', ':'));
     }

@@ -43,6 +43,7 @@ final class SavedState implements Closeable {
                     throw new IOException(directory.path(MANIFEST) + " is damaged; delete it");
                 manifest.put(pair[0], pair[1]);
             }
+        // Earlier releases wrote copies without a manifest.
         boolean isUsed = hasManifest;
         for (String name : List.of("tpm", "nvram", "tpm.first", "nvram.first"))
             isUsed |= directory.entry(name).isPresent();
@@ -89,8 +90,8 @@ final class SavedState implements Closeable {
         return isBlank;
     }
 
-    /// Returns whether a copy should exist. Earlier releases wrote no manifest, so without an entry `NAME.first` shows
-    /// that.
+    /// Returns whether a copy should exist. Earlier releases wrote no manifest, so if it has no entry, the
+    /// file `NAME.first` is the evidence.
     private boolean wasSaved(String name) throws IOException {
         String status = manifest.get(name + STATUS);
         return status == null ? directory.file(name + ".first").isPresent() : status.equals(SAVED);
@@ -160,10 +161,9 @@ final class SavedState implements Closeable {
     private static boolean fitsFirmware(StateFile file, StateFormat saved, long size)
             throws IOException {
         StateFormat wanted = file.format();
-        return !saved.mayNotFit(wanted)
-                || !wanted.name().equals("raw")
-                || wanted.template().isEmpty()
-                || Files.size(Path.of(wanted.template())) == size;
+        boolean sizeMatters =
+                saved.mayNotFit(wanted) && wanted.name().equals("raw") && !wanted.template().isEmpty();
+        return !sizeMatters || Files.size(Path.of(wanted.template())) == size;
     }
 
     /// Returns the owner and mode that the original had, if they are recorded.

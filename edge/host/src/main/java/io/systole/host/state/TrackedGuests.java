@@ -25,17 +25,17 @@ final class TrackedGuests {
     private static final String STOPPED = "stopped";
     private static final Pattern UUID = Pattern.compile("<uuid>([\\w-]+)</uuid>");
 
-    private final HelperDirectories notes;
-    private final Path libvirt;
+    private final HelperDirectories directories;
+    private final Path libvirtRunDirectory;
 
     TrackedGuests(Path root) {
-        this.notes = new HelperDirectories(root);
-        this.libvirt = LibvirtRunDirectory.of(root, "qemu:///system").path();
+        this.directories = new HelperDirectories(root);
+        this.libvirtRunDirectory = LibvirtRunDirectory.of(root, "qemu:///system").path();
     }
 
     /// Returns the id of the guest's QEMU process, or empty if it has ended.
     Optional<String> process(Definition guest) throws IOException {
-        return read(libvirt.resolve(guest.name() + ".pid"));
+        return read(libvirtRunDirectory.resolve(guest.name() + ".pid"));
     }
 
     void noteRestored(Definition domain) throws IOException {
@@ -72,8 +72,8 @@ final class TrackedGuests {
 
     /// Tracks the running guests that have a state copy. Earlier releases restored their files without a mark.
     void trackAll() throws IOException {
-        if (!FileErrors.exists(libvirt)) return;
-        try (var statusFiles = Files.newDirectoryStream(libvirt, "*.xml")) {
+        if (!FileErrors.exists(libvirtRunDirectory)) return;
+        try (var statusFiles = Files.newDirectoryStream(libvirtRunDirectory, "*.xml")) {
             for (Path file : statusFiles) {
                 String status = read(file).orElse("");
                 Matcher uuid = UUID.matcher(status);
@@ -87,12 +87,12 @@ final class TrackedGuests {
 
     /// Runs an action while no other process runs one for this guest.
     <T> T exclusively(Definition domain, Access<T> action) throws IOException {
-        return notes.exclusively("guests/" + mark(domain.uuid()).getFileName(), action);
+        return directories.exclusively("guests/" + mark(domain.uuid()).getFileName(), action);
     }
 
     private Path mark(String uuid) throws IOException {
         if (!uuid.matches("[\\w-]+")) throw new IOException("the domain has no valid UUID");
-        return notes.untilReboot("guests").resolve(uuid);
+        return directories.untilReboot("guests").resolve(uuid);
     }
 
     private static Optional<String> read(Path file) throws IOException {

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 
 /// Generates the OpenAPI 3.1 description of the routes, for `/v1/openapi.json`.
 final class OpenApi {
-    /// Matches a parameter in a route's path, such as `{host}`.
-    private static final Pattern PART = Pattern.compile("\\{(\\w+)}");
+    /// Matches `{host}`, for example.
+    private static final Pattern PATH_PARAMETER = Pattern.compile("\\{(\\w+)}");
 
     private static final Map<String, Object> TEXT = Map.of("type", "string");
 
@@ -69,7 +69,7 @@ final class OpenApi {
 
     private static List<Object> parameters(Route route) {
         var parameters = new ArrayList<Object>();
-        for (var part = PART.matcher(route.path()); part.find(); )
+        for (var part = PATH_PARAMETER.matcher(route.path()); part.find(); )
             parameters.add(new Parameter(part.group(1), "path", true, TEXT));
         for (String query : route.queries())
             parameters.add(new Parameter(query, "query", false, TEXT));

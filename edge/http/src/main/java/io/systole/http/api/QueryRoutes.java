@@ -91,16 +91,17 @@ record QueryRoutes(
                                         call.pathParameter("host"))));
     }
 
+    /// Simulates a what-if. The response's ETag names the version of the configuration that it was planned on.
     private Data<PlanReport> plan(User user, WhatIfRequest whatIf) throws InterruptedException {
         FeedSnapshot now = feed.latest();
 
-        boolean isDrain =
+        boolean beginsDrain =
                 !whatIf.maintain().isEmpty()
                         || NameValidator.hosts(now.document(), whatIf.drain()).stream()
                                 .anyMatch(it -> !Drain.isOn(now.document(), it));
         // The plan of a new drain needs fresh prechecks. Beyond a viewer's limit it uses the latest
         // results, which are at most a minute old.
-        if (isDrain && (user.mayChange() || repetitions.tryTake(user.name())))
+        if (beginsDrain && (user.mayChange() || repetitions.tryTake(user.name())))
             cluster.repeatPrechecks();
         DaemonReports reports = cluster.reports();
         return questions
@@ -120,6 +121,7 @@ record QueryRoutes(
 
     private Data<Findings> doctor() throws InterruptedException {
         FeedSnapshot now = feed.latest();
+        // The number of the latest batch of events is in the key, so each event renews the findings.
         return questions.cached(
                 now.document(),
                 "doctor " + now.batch(),

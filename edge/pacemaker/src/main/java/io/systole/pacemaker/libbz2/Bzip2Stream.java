@@ -140,9 +140,9 @@ final class Bzip2Stream implements AutoCloseable {
         stream.set(ADDRESS, OUT, output);
         stream.set(JAVA_INT, OUT + AVAILABLE, room);
         int result = call(work);
-        int given = room - stream.get(JAVA_INT, OUT + AVAILABLE);
-        MemorySegment.copy(output, JAVA_BYTE, 0, to.array(), to.position(), given);
-        to.position(to.position() + given);
+        int produced = room - stream.get(JAVA_INT, OUT + AVAILABLE);
+        MemorySegment.copy(output, JAVA_BYTE, 0, to.array(), to.position(), produced);
+        to.position(to.position() + produced);
         from.position(from.position() + offered - stream.get(JAVA_INT, IN + AVAILABLE));
         return result == STREAM_END;
     }

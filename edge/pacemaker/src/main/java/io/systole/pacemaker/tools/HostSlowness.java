@@ -38,6 +38,7 @@ public record HostSlowness(int factor) {
             // runnable processes.
             String[] load = Files.readString(proc.resolve("loadavg")).split("[ /]", -1);
             double average = Double.parseDouble(load[0]);
+            // Such a load overloads not even a single processor.
             if (average <= 2) return new HostSlowness(1);
             // The JVM's own count is that of its control group, but the load is the whole host's.
             long processors =
