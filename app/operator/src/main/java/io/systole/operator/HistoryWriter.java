@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// history.
 final class HistoryWriter {
     /// The pause after a failure, because each attempt writes the whole CIB.
-    private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
 
     private final Path directory;
     private final Period kept;
@@ -34,7 +34,7 @@ final class HistoryWriter {
         this.directory = directory;
         this.kept = kept;
         this.clock = clock;
-        this.status = tasks.task("history", "The history is written again.");
+        this.status = tasks.task("history", /* recovery= */ "The history is written again.");
     }
 
     /// Opens the journal without waiting for Pacemaker. Opening also restricts the permissions of files that earlier
@@ -52,10 +52,10 @@ final class HistoryWriter {
         if (now.isBefore(nextAttempt)) return;
         // Without a DC this host may not have joined the cluster, and then has only an old CIB from
         // disk. Such a CIB is not recorded, and the next update begins a new file.
-        boolean isOld = CibValues.dc(update.document()).isEmpty();
+        boolean mayBeStale = CibValues.dc(update.document()).isEmpty();
         try {
             if (journal == null) journal = new Journal(directory, kept);
-            if (isOld) {
+            if (mayBeStale) {
                 journal.endFile();
                 return;
             }
@@ -63,11 +63,11 @@ final class HistoryWriter {
             nextAttempt = Instant.MIN;
             status.succeeded();
         } catch (IOException failure) {
-            nextAttempt = now.plus(PAUSE);
+            nextAttempt = now.plus(RETRY_PAUSE);
             status.failed(
                     "The history can't be written (%s).".formatted(cause(failure)),
                     "%s Retrying every %d s; the cluster is not affected."
-                            .formatted(remedy(failure), PAUSE.toSeconds()));
+                            .formatted(remedy(failure), RETRY_PAUSE.toSeconds()));
         }
     }
 

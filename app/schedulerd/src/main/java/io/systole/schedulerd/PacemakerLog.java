@@ -46,6 +46,7 @@ final class PacemakerLog {
     static PacemakerLog ofEnvironment(
             Map<String, String> environment, String host, BiConsumer<Integer, String> syslog) {
         String facility = environment.getOrDefault("PCMK_logfacility", "daemon");
+        // -1 for a priority that is not in the list, such as `info`. All messages then pass.
         int threshold = SEVERITIES.indexOf(environment.getOrDefault("PCMK_logpriority", "notice"));
         return new PacemakerLog(
                 Optional.ofNullable(environment.get("PCMK_logfile"))

@@ -30,7 +30,7 @@ final class SchedulerDaemon {
     private static final int BUFFER_SIZE = 128 * 1024;
 
     /// After this many requests without a garbage collection, one runs even if the next request is waiting.
-    private static final int MOST_UNCOLLECTED = 3;
+    private static final int MAX_REQUESTS_BETWEEN_GCS = 3;
 
     /// The wait before a second collection: the last CIB can't be freed until it is saved.
     private static final Duration UNTIL_SAVED = Duration.ofSeconds(10);
@@ -44,7 +44,10 @@ final class SchedulerDaemon {
     private final DecisionLog decisionLog;
     private final PublishedAttributes published;
     private final IpcServer server;
+
+    /// Each connection has a reader, which joins the parts of a long message.
     private final Map<IpcConnection, MessageReader> readers = new WeakHashMap<>();
+
     private final LatestRequests requests = new LatestRequests();
     private final RecheckTimer recheck;
 
@@ -169,7 +172,7 @@ final class SchedulerDaemon {
     /// Runs the garbage collector between requests. By itself the serial collector frees old CIBs only when the heap has reached
     /// its limit, a quarter of the host's memory.
     private void giveMemoryBack() throws InterruptedException {
-        if (!requests.isEmpty() && requestsSinceGc < MOST_UNCOLLECTED) return;
+        if (!requests.isEmpty() && requestsSinceGc < MAX_REQUESTS_BETWEEN_GCS) return;
         requestsSinceGc = 0;
         System.gc();
         if (requests.staysEmptyFor(UNTIL_SAVED)) System.gc();
@@ -188,7 +191,8 @@ final class SchedulerDaemon {
         }
     }
 
-    /// Sends the decision, unless a newer request has arrived: the controller would drop the reply.
+    /// Sends the decision, unless a newer request has arrived: the controller would drop the reply. A decision that is
+    /// too large is replaced by an empty one, because the controller would exit without any reply.
     private void answer(PendingRequest asked, SchedulerRequest request, DaemonDecision decision) {
         if (requests.isOutdated(asked) || Thread.currentThread().isInterrupted()) return;
         if (!deliver(asked, request, decision))
@@ -205,6 +209,7 @@ final class SchedulerDaemon {
         var frames =
                 MessageWriter.event(
                         asked.message().layout(), ++lastMessageId, text, asked.bufferSize());
+        // Newer header layouts split a long reply. The old one has a single frame, which may not fit.
         if (frames.getFirst().length > asked.bufferSize()) return false;
         server.sendEvents(asked.client(), frames);
         decisionLog.logAndSave(request, decision, slot);

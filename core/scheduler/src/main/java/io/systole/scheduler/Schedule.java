@@ -56,13 +56,19 @@ public final class Schedule {
     private final Input input;
     private final Situation situation;
     private final Constraints constraints;
+
+    /// The plan that has won among the alternatives, with the analysis of its impact.
     private final CandidatePlan candidate;
 
     /// The candidate's plan without the actions that could never begin, and without the optional orders.
     private final ImpactAnalysis analysis;
 
     private final Set<PlannedAction> postponedBoots;
+
+    /// The plan of the graph: that of `analysis` without the postponed boots, and with the *optional orders*, which only
+    /// save time or a needless stop.
     private final ActionPlan plan;
+
     private final boolean isCutShort;
     private final Explanation explanation;
     private @Nullable TransitionGraph graph;
@@ -117,7 +123,7 @@ public final class Schedule {
         return PlanVerifier.violations(situation, constraints, graph());
     }
 
-    /// Returns a warning if planning has ended at its limit of rounds, with interruptions or unready targets still unresolved.
+    /// Returns a warning if planning has ended at its limit of rounds, before it could add all holds and bans.
     public Optional<String> warning() {
         return isCutShort
                 ? Optional.of(
@@ -137,12 +143,12 @@ public final class Schedule {
         if (verified.prevented().isEmpty()) return verified;
         // Verify again without the optional orders: a step must not be left out only because it is
         // optionally ordered after a harmful step.
-        var plain =
+        var withoutOptionalOrders =
                 GraphWriter.write(
                         analysis.plan().without(postponedBoots).without(waiting),
                         situation,
                         assignment());
-        return VerifiedGraph.of(situation, constraints, plain);
+        return VerifiedGraph.of(situation, constraints, withoutOptionalOrders);
     }
 
     private AwaitedServices services() {
@@ -170,10 +176,10 @@ public final class Schedule {
     public List<DueWork> urgentWork() {
         var works = candidate.urgent().works();
         if (works.isEmpty()) return List.of();
-        Set<PlannedAction> late = candidate.urgent().afterMigrations();
+        Set<PlannedAction> afterMigrations = candidate.urgent().afterMigrations();
         return works.entrySet().stream()
                 .filter(it -> !services().actions().contains(it.getKey()))
-                .map(it -> new DueWork(it.getValue(), late.contains(it.getKey())))
+                .map(it -> new DueWork(it.getValue(), afterMigrations.contains(it.getKey())))
                 .distinct()
                 .toList();
     }

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// Elements below it that are never accessed stay the same objects, so that a change of a large CIB costs little.
 final class MutableElement {
     private final Element origin;
+
+    // Both are copied from `origin` on first need, and are null until then.
     private @Nullable Map<String, String> attributes;
     private @Nullable List<MutableElement> children;
 

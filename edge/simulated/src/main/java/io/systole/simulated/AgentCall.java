@@ -47,6 +47,10 @@ public record AgentCall(
         var resource = step.resource().orElseThrow();
         var agent = new AgentName(resource.standard(), resource.provider(), resource.type());
         Optional<GuestKind> kind = GuestKind.of(agent, step.attributes());
+        boolean skipsScript =
+                lacks(kind, GuestCapability.CHECKED_ARRIVAL) && step.operation().equals(Task.MIGRATE_FROM);
+        // A step has its meta-attributes with underscores in place of dashes.
+        boolean waitsInBackground = step.meta(ServiceWait.META.replace('-', '_')).isPresent();
         return new AgentCall(
                 resource.id(),
                 agent.guest(step.attributes()).orElse(""),
@@ -61,10 +65,9 @@ public record AgentCall(
                                 .map(text -> LenientParser.atLeast(text, 1))
                                 .orElse(DEFAULT_TIMEOUT_MILLIS)),
                 ServiceCheck.scripts(step.attributes()).contains(ServiceCheck.SCRIPT)
-                        && !(lacks(kind, GuestCapability.CHECKED_ARRIVAL)
-                                && step.operation().equals(Task.MIGRATE_FROM)),
-                kind,
-                step.meta(ServiceWait.META.replace('-', '_')).isPresent());
+                        && !skipsScript,
+                        kind,
+                        waitsInBackground);
     }
 
     /// Whether the migration's speed and downtime are plain numbers: `VirtualDomain` accepts no units in them.

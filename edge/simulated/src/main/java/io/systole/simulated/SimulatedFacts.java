@@ -33,7 +33,7 @@ public final class SimulatedFacts {
     private final SimulatedCluster cluster;
     private final SimulatedTime time;
     private final SimulatedAgents agents;
-    private final Map<NodeName, StrayFinder> finders = new HashMap<>();
+    private final Map<NodeName, StrayFinder> strayFinders = new HashMap<>();
     private final Map<NodeName, JobFinder> jobFinders = new HashMap<>();
     private final Set<NodeName> frozen = new HashSet<>();
 
@@ -95,13 +95,13 @@ public final class SimulatedFacts {
             NodeName name = host.name();
             if (!host.isUp()) frozen.remove(name);
             if (!host.isUp() || frozen.contains(name)) {
-                finders.remove(name);
+                strayFinders.remove(name);
                 jobFinders.remove(name);
             } else if (CibValues.isOnline(now.document(), name) && !cluster.isRemote(name))
                 scan(now, name);
         }
         if (!isRenewalDue
-                && (finders.values().stream().anyMatch(it -> !it.reports().isEmpty())
+                && (strayFinders.values().stream().anyMatch(it -> !it.reports().isEmpty())
                         || jobFinders.values().stream().anyMatch(it -> !it.facts().isEmpty()))) {
             isRenewalDue = true;
             time.after(
@@ -113,7 +113,8 @@ public final class SimulatedFacts {
         }
     }
 
-    /// Finds one host's defects, stray guests and disk jobs, and publishes them if they have changed.
+    /// Finds one host's defects, stray guests and disk jobs, and publishes them if they have changed. Defects and jobs are
+    /// published only under `continuity`, because the other policy ignores them.
     private void scan(Snapshot now, NodeName host) {
         var defects = new ArrayList<HostFact>();
         var names = new LinkedHashMap<String, GuestName>();
@@ -133,12 +134,13 @@ public final class SimulatedFacts {
                             ? StrayFinder.State.RUNNING
                             : StrayFinder.State.PAUSED);
         }
-        StrayFinder finder = finders.computeIfAbsent(host, StrayFinder::new);
+        StrayFinder finder = strayFinders.computeIfAbsent(host, StrayFinder::new);
         finder.update(now, names, domains);
-        // A stray guest is reported only if two scans in a row find it.
+        // A stray guest is reported only if two scans in a row find it, so the second follows at
+        // once. Some suspects must also last for a while; a later scan confirms those.
         if (finder.awaitsConfirmation()) finder.update(now, names, domains);
         if (finder.awaitsConfirmation() && !domains.containsValue(StrayFinder.State.PAUSED))
-            scanAgain();
+            scheduleConfirmation();
 
         var facts = new ArrayList<HostFact>(finder.reports());
         JobFinder jobs = jobFinders.computeIfAbsent(host, _ -> new JobFinder());
@@ -159,7 +161,7 @@ public final class SimulatedFacts {
     }
 
     /// Schedules the scan that confirms a suspected stray guest.
-    private void scanAgain() {
+    private void scheduleConfirmation() {
         if (isConfirmationDue) return;
         isConfirmationDue = true;
         time.after(

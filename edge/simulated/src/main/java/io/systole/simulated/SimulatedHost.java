@@ -30,7 +30,8 @@ public final class SimulatedHost {
             return Math.clamp(Duration.between(began, now).toMillis() * 100 / whole, 0, 100);
         }
 
-        /// Returns what the hypervisor reports of a migration. `xl` only counts bytes, so `due` is the end of its first round.
+        /// Returns what the hypervisor reports of a migration. `xl`, which lacks `CONVERGENCE`, only counts bytes. For it
+        /// `due` is the end of the first round, so the share stops at 99 %, and no estimate follows after `due`.
         public Optional<MigrationProgress> progress(Instant now) {
             if (call.lacks(GuestCapability.PROGRESS)) return Optional.empty();
             var left = OptionalLong.of(Math.max(0, Duration.between(now, due).toSeconds()));
@@ -38,7 +39,7 @@ public final class SimulatedHost {
                     call.lacks(GuestCapability.CONVERGENCE)
                             ? new MigrationProgress(
                                     Math.min(percent(now), 99) / 100.0,
-                                    OptionalLong.of(SimulatedHypervisor.RATE * 1000),
+                                    /* rate= */ OptionalLong.of(SimulatedHypervisor.RATE * 1000),
                                     now.isBefore(due) ? left : OptionalLong.empty())
                             : new MigrationProgress(
                                     percent(now) / 100.0, OptionalLong.empty(), left));
@@ -188,12 +189,12 @@ public final class SimulatedHost {
         boolean isGuestBusy = fault.orElse(null) instanceof Fault.Busy;
         // Xen pauses a busy guest after five rounds, so its migration only takes longer. Under QEMU
         // it runs into the timeout, unless the supervisor ends it earlier.
-        boolean hasLastRound =
+        boolean convergesByItself =
                 call.kind().filter(it -> !it.needs(GuestCapability.CONVERGENCE)).isPresent();
-        if (isGuestBusy && hasLastRound) length = length.multipliedBy(2);
+        if (isGuestBusy && convergesByItself) length = length.multipliedBy(2);
         boolean isKilled =
                 fault.orElse(null) instanceof Fault.Hangs
-                        || (isGuestBusy && !hasLastRound)
+                        || (isGuestBusy && !convergesByItself)
                         || length.compareTo(call.timeout()) > 0;
         calls.add(running);
         agents.begin(call, name());
@@ -280,6 +281,7 @@ public final class SimulatedHost {
             AgentCall call, Duration interval, AgentResult first, Consumer<AgentResult> report) {
         var monitor = new Monitor(call, interval, first, report);
         monitors.put(call.resource() + "/" + interval, monitor);
+        // After an error one further run is simulated, because it may have another result.
         if (first.exitCode() == ExitCode.ERROR) runSoon(monitor, /* exitCode= */ Optional.empty());
     }
 

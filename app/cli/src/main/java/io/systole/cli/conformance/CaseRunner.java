@@ -43,7 +43,7 @@ public record CaseRunner(Policy policy, Instant present) {
     /// Runs one case. An exception becomes its outcome, so that it does not affect other cases.
     @SuppressWarnings("CatchAndPrintStackTrace")
     public Outcome run(Path cibFile, List<String> arguments) {
-        var time = time(arguments);
+        var time = parseTime(arguments);
         if (time.isEmpty()) {
             return new Outcome.Nothing(
                     "cases.tsv: can't use the arguments '%s'; only -t with an ISO 8601 date is supported"
@@ -103,7 +103,7 @@ public record CaseRunner(Policy policy, Instant present) {
         return texts;
     }
 
-    private Optional<EffectiveTime> time(List<String> arguments) {
+    private Optional<EffectiveTime> parseTime(List<String> arguments) {
         if (arguments.isEmpty()) return Optional.of(new EffectiveTime.OfDocument());
         if (arguments.size() != 2 || !arguments.getFirst().equals("-t")) return Optional.empty();
         String text = arguments.getLast();

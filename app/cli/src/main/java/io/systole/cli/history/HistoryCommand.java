@@ -64,7 +64,7 @@ public final class HistoryCommand extends ClusterCommand {
         ExplainedHistory history =
                 decisions.about(
                         name.given()
-                                .map(it -> concerning(it, decisions.document()))
+                                .map(it -> withMembers(it, decisions.document()))
                                 .orElse(Set.of()),
                         from,
                         HistoryOptions.fencings(decisions, this));
@@ -93,7 +93,7 @@ public final class HistoryCommand extends ClusterCommand {
     }
 
     /// Returns the name and, for a group or clone, the names of its members.
-    private static Set<String> concerning(String name, Element document) {
+    private static Set<String> withMembers(String name, Element document) {
         var meant = new TreeSet<>(ResourceSettings.primitives(document, name));
         meant.add(name);
         return meant;

@@ -55,7 +55,7 @@ public final class CheckCommand extends ClusterCommand {
                 .ifPresent(it -> {
                     throw new Failure(Failure.USAGE, it);
                 });
-        Optional<Duration> wait = timeout.given().map(CheckCommand::startTimeout);
+        Optional<Duration> givenTimeout = timeout.given().map(CheckCommand::startTimeout);
         OperatedCluster cluster = connect();
         String name =
                 vm(
@@ -64,26 +64,26 @@ public final class CheckCommand extends ClusterCommand {
                         cluster.snapshot().observe().configured().vms());
         var execution = new RequestExecution(cluster, change, this);
         if (remove.isGiven()) return execution.run(new CheckService(name, Optional.empty()));
-        Optional<ServiceCheck> present = ServiceCheck.of(cluster.document(), name);
+        Optional<ServiceCheck> configured = ServiceCheck.of(cluster.document(), name);
         var check =
                 new ServiceCheck(
                         spec.given()
-                                .or(() -> present.map(ServiceCheck::spec))
+                                .or(() -> configured.map(ServiceCheck::spec))
                                 .orElseThrow(() ->
                                         new Failure(
                                                 Failure.USAGE,
                                                 "%s has no check. To set one: systole check %1$s tcp://HOST:PORT"
                                                         .formatted(name))),
-                        wait.or(() -> present.map(ServiceCheck::timeout))
+                        givenTimeout.or(() -> configured.map(ServiceCheck::timeout))
                                 .orElse(ServiceCheck.DEFAULT_TIMEOUT));
         // Without anything to set, the command only runs the existing check.
-        if (spec.given().isEmpty() && wait.isEmpty() && !change.plan.isGiven())
+        if (spec.given().isEmpty() && givenTimeout.isEmpty() && !change.plan.isGiven())
             return runNow(cluster, name, check);
         requireScriptOnRemoteNode(cluster, name);
         int exitCode = execution.run(new CheckService(name, Optional.of(check)));
         if (exitCode != 0 || change.plan.isGiven() || change.noWait.isGiven()) return exitCode;
         // Run it now, so that a mistake in the check shows before the next migration.
-        Result result = run(cluster, name, check);
+        Result result = runCheck(cluster, name, check);
         execution.print(result.sentence());
         return result.failure().isPresent() ? ExitCodes.UNHEALTHY : 0;
     }
@@ -112,13 +112,13 @@ public final class CheckCommand extends ClusterCommand {
             String vm, boolean passed, Optional<FailedCheck> failure, String sentence) {}
 
     private int runNow(OperatedCluster cluster, String name, ServiceCheck check) {
-        Result result = run(cluster, name, check);
+        Result result = runCheck(cluster, name, check);
         print(change.format.render(() -> result, () -> result.sentence() + "\n"));
         if (result.passed()) return 0;
         return result.failure().isPresent() ? ExitCodes.UNHEALTHY : Failure.UNAVAILABLE;
     }
 
-    private static Result run(OperatedCluster cluster, String name, ServiceCheck check) {
+    private static Result runCheck(OperatedCluster cluster, String name, ServiceCheck check) {
         List<NodeName> hosts = ActiveOnHost.hosts(cluster.document(), name);
         Reported<Optional<FailedCheck>> answer =
                 hosts.size() == 1

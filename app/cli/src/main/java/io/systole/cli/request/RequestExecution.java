@@ -98,8 +98,8 @@ public final class RequestExecution implements RequestSubmission.Requester {
         }
         steps.afterChange();
         if (options.noWait.isGiven()) {
-            if (objection.isEmpty()
-                    || request.progress(cluster.view()) instanceof Progress.UnderWay)
+            // Say that the cluster continues, unless nothing was changed and nothing is under way.
+            if (objection.isEmpty() || request.progress(cluster.view()) instanceof Progress.UnderWay)
                 print(request.continuationMessage());
             return CommandLine.ExitCode.OK;
         }
@@ -114,6 +114,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
         ChangePlan plan =
                 ChangePlan.of(cluster.snapshot(), request, options.reason.given(), isForced());
         Optional<String> refusal = plan.refusal(request, isForced());
+        // The refusal is shortened, because the plan is printed with it.
         refusal.map(it -> request.besidePlan(plan, it)).ifPresent(this::print);
         standardOut.print(
                 options.format.render(
@@ -123,7 +124,8 @@ public final class RequestExecution implements RequestSubmission.Requester {
         return refusal.isPresent() ? ExitCodes.BLOCKED : ExitCodes.of(plan.verdict());
     }
 
-    /// Waits until the cluster is ready for the change, and returns false if the deadline passes first.
+    /// Waits until the cluster is ready for the change, and returns false if the deadline passes first. With `--no-wait` it
+    /// throws a [Failure] instead of waiting.
     private boolean awaitReady(Request request, Instant deadline) throws InterruptedException {
         if (options.noWait.isGiven()
                 && request.ready(cluster.view()) instanceof Progress.UnderWay(var obstacle))
@@ -169,8 +171,8 @@ public final class RequestExecution implements RequestSubmission.Requester {
         return checked;
     }
 
-    /// Returns true if the operator was asked, so that the request is planned again. Otherwise the change follows at once,
-    /// and [Steps#beforeChange] runs first.
+    /// Asks for any consent that is still missing, and throws a [Failure] if it is denied. Returns true if the operator was
+    /// asked: time has passed, so the request is planned again. Otherwise [Steps#beforeChange] runs, and the change follows.
     @Override
     public boolean getConsent(ChangePlan plan, List<String> interrupted)
             throws InterruptedException {

@@ -64,7 +64,7 @@ final class AddCommand extends ClusterCommand {
             throw usage("Name either domains or --file.");
         if (id.given().isPresent() && names.given().size() > 1)
             throw usage("--name is for a single domain.");
-        Map<String, String> given = parameters();
+        Map<String, String> agentParameters = parameters();
         var hosts = TargetHosts.of(this);
         Optional<Found> fromFile = file.given().map(it -> read(hosts, it));
         List<String> wanted =
@@ -78,8 +78,7 @@ final class AddCommand extends ClusterCommand {
                                 id.given(),
                                 directory.given().map(AddCommand::absolute),
                                 stateDirectory.given().map(AddCommand::absolute),
-                                given,
-                                stopped.isGiven(),
+                                agentParameters, stopped.isGiven(),
                                 force.isGiven()));
         wanted.forEach(it -> importer.add(it, fromFile));
         return importer.run(new RequestExecution(hosts.cluster, change, this));

@@ -63,8 +63,7 @@ final class DefinitionUpdate {
         this.takeover = new LibvirtTakeover(hosts, storage, state);
     }
 
-    /// Plans the update of one VM; [#carryOut] performs it. If Systole can't be the only writer of the definition, for
-    /// example because the resource agent overwrites it, the text is only copied, and the CIB gets no version.
+    /// Plans the update of one VM; [#carryOut] performs it.
     ///
     /// @param origin          where the text comes from, as the plan shows it
     /// @param acceptsOutdated whether the operator lets the VM start on an outdated disk
@@ -75,26 +74,8 @@ final class DefinitionUpdate {
             String origin,
             boolean acceptsOutdated) {
         Optional<String> unmanageable = VmResources.whyNotManageable(vm.guest());
-        if (unmanageable.isPresent()) {
-            remarks.add(
-                    "Warning: the definition of %s does not follow its disks, because %s."
-                            .formatted(vm.id(), unmanageable.get()));
-            noteChanges.put(
-                    vm.id(),
-                    it ->
-                            it.withOutdatedDisks(
-                                    WrittenEdit.stillOutdated(it, wanted, acceptsOutdated)));
-            return new Result(
-                    wanted,
-                    /* storage= */ List.of(),
-                    /* isChanged= */ copies.plan(
-                                            vm.file(),
-                                            wanted.text(),
-                                            /* inCib= */ Optional.empty(),
-                                            origin)
-                                    .isWritten()
-                            || !vm.notes().outdatedDisks().isEmpty());
-        }
+        if (unmanageable.isPresent())
+            return planPlainCopy(vm, wanted, origin, acceptsOutdated, unmanageable.get());
         Optional<StateCopy> formerCopy = former.flatMap(Definition::stateCopy);
         // The running guest supplies the UUID and firmware for a new state copy. It is not needed
         // if the VM has no state files, or a copy that is already tied to its UUID.
@@ -112,6 +93,7 @@ final class DefinitionUpdate {
         Definition definition = prepared.definition();
         var planned = copies.plan(vm.file(), definition.text(), vm.notes().version(), origin);
         if (vm.notes().version().isEmpty()) newlyManaged.add(vm.id());
+        // A stopped VM is not started from an outdated disk, unless the operator accepts that.
         for (OutdatedDisk disk : vm.notes().outdatedDisks())
             if (DomainComparison.isOutdated(definition, disk) && vm.host().isEmpty())
                 remarks.add(
@@ -134,13 +116,37 @@ final class DefinitionUpdate {
                         || !definition.stateCopy().equals(formerCopy)
                         || prepared.changesState();
         if (isChanged) takeover.removeOwnDefinition(definition);
-        List<String> needs =
+        List<String> stateStorage =
                 definition
                         .stateCopy()
                         .flatMap(it -> storage.on(vm.home()).resource(it.directory()))
                         .stream()
                         .toList();
-        return new Result(definition, needs, isChanged);
+        return new Result(definition, stateStorage, isChanged);
+    }
+
+    /// Plans the update of a definition of which Systole can't be the only writer, for example because the resource agent
+    /// overwrites it. The text is only copied, and the CIB gets no version.
+    private Result planPlainCopy(
+            ConfiguredVm vm, Definition wanted, String origin, boolean acceptsOutdated, String whyUnmanageable) {
+        remarks.add(
+                "Warning: the definition of %s does not follow its disks, because %s."
+                        .formatted(vm.id(), whyUnmanageable));
+        noteChanges.put(
+                vm.id(),
+                it ->
+                        it.withOutdatedDisks(
+                                WrittenEdit.stillOutdated(it, wanted, acceptsOutdated)));
+        return new Result(
+                wanted,
+                /* storage= */ List.of(),
+                /* isChanged= */ copies.plan(
+                                        vm.file(),
+                                        wanted.text(),
+                                        /* inCib= */ Optional.empty(),
+                                        origin)
+                                .isWritten()
+                        || !vm.notes().outdatedDisks().isEmpty());
     }
 
     List<String> remarks() {

@@ -33,10 +33,10 @@ public final class PeerConnection {
         connection.setHostnameVerifier((_, _) -> true);
         connection.setConnectTimeout(CONNECT_TIMEOUT);
         connection.setReadTimeout(READ_TIMEOUT);
-        String user = Peer.USER + ":" + password(self, peer);
+        String credentials = Peer.USER + ":" + password(self, peer);
         connection.setRequestProperty(
                 "Authorization",
-                "Basic " + Base64.getEncoder().encodeToString(user.getBytes(UTF_8)));
+                "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8)));
         if (connection.getResponseCode() == HttpsURLConnection.HTTP_UNAUTHORIZED)
             throw new IOException(
                     "it does not accept this host. Check that Pacemaker runs there, and that the clocks differ by less than %d minutes."

@@ -51,23 +51,23 @@ public final class TreeEdit {
     }
 
     public static Element without(Element parent, Predicate<Element> which) {
-        var left = new ArrayList<Element>();
-        for (Element child : parent.children()) if (!which.test(child)) left.add(child);
-        return left.size() == parent.children().size()
+        var kept = new ArrayList<Element>();
+        for (Element child : parent.children()) if (!which.test(child)) kept.add(child);
+        return kept.size() == parent.children().size()
                 ? parent
-                : parent.withChildren(List.copyOf(left));
+                : parent.withChildren(List.copyOf(kept));
     }
 
     /// Removes the comments anywhere in the tree.
     public static Element withoutComments(Element parent) {
         boolean isChanged = false;
-        var left = new ArrayList<Element>(parent.children().size());
+        var kept = new ArrayList<Element>(parent.children().size());
         for (Element child : parent.children()) {
             Element plain = withoutComments(child);
-            if (!child.isComment()) left.add(plain);
+            if (!child.isComment()) kept.add(plain);
             isChanged |= plain != child || child.isComment();
         }
-        return isChanged ? parent.withChildren(left) : parent;
+        return isChanged ? parent.withChildren(kept) : parent;
     }
 
     /// Sets a pair in a block of name/value pairs.
@@ -80,7 +80,7 @@ public final class TreeEdit {
         return without(block, pair -> pair.attribute("name", "").equals(name));
     }
 
-    /// Makes a valid XML id of a text.
+    /// Makes a valid XML id of a text: an invalid character becomes `.`, and an invalid first character `_`.
     public static String id(String text) {
         String id = text.replaceAll("[^\\p{L}\\p{N}._-]", ".");
         return !id.isEmpty() && !Character.isLetter(id.charAt(0)) && id.charAt(0) != '_'

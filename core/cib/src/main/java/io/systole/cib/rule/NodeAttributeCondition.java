@@ -36,11 +36,11 @@ final class NodeAttributeCondition {
             case DEFINED -> value == null && actual != null;
             case NOT_DEFINED -> value == null && actual == null;
             case EQ, NE, LT, LTE, GT, GTE ->
-                    value != null && compares(operator.get(), attributes, actual, value, context);
+                    value != null && comparisonHolds(operator.get(), attributes, actual, value, context);
         };
     }
 
-    private static boolean compares(
+    private static boolean comparisonHolds(
             Operator operator,
             Map<String, String> attributes,
             @Nullable String actual,
@@ -118,7 +118,7 @@ final class NodeAttributeCondition {
         }
     }
 
-    /// Where the reference value comes from.
+    /// Where the reference value comes from: `value` itself, or the resource's parameter or meta-attribute of that name.
     private enum Source {
         LITERAL,
         PARAM,
@@ -150,7 +150,7 @@ final class NodeAttributeCondition {
                 @Nullable String reference) {
             if (word == null) {
                 if (!operator.isOrdering()) return Optional.of(STRING);
-                return Optional.of(isDecimal(actual) || isDecimal(reference) ? NUMBER : INTEGER);
+                return Optional.of(hasDot(actual) || hasDot(reference) ? NUMBER : INTEGER);
             }
             return switch (word.toLowerCase(Locale.ROOT)) {
                 case "string" -> Optional.of(STRING);
@@ -183,7 +183,7 @@ final class NodeAttributeCondition {
             };
         }
 
-        private static boolean isDecimal(@Nullable String text) {
+        private static boolean hasDot(@Nullable String text) {
             return text != null && text.indexOf('.') >= 0;
         }
 

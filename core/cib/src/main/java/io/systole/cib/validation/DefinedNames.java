@@ -35,6 +35,7 @@ final class DefinedNames {
 
     private void add(Element element) {
         String id = element.id();
+        // The `id` of a reference is that of its target, so it defines nothing.
         boolean isReference = element.is("resource_ref") || element.is("obj_ref");
         if (!id.isEmpty() && !isReference) byId.putIfAbsent(id, element);
         switch (element.name().toLowerCase(Locale.ROOT)) {

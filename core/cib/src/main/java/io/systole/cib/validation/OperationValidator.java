@@ -37,7 +37,7 @@ final class OperationValidator {
         resource.children("operations")
                 .flatMap(it -> it.children("op"))
                 .forEach(op -> {
-                    operation(op, subject, problems);
+                    checkOperation(op, subject, problems);
                     var key =
                             new NameAndInterval(
                                     op.attribute("name", ""),
@@ -57,7 +57,7 @@ final class OperationValidator {
                 });
     }
 
-    private static void operation(Element op, String resource, ProblemCollector problems) {
+    private static void checkOperation(Element op, String resource, ProblemCollector problems) {
         String name = op.attribute("name", "");
         String subject = resource + ", operation '" + (name.isEmpty() ? op.id() : name) + "'";
         if (name.isEmpty())

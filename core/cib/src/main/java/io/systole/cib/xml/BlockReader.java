@@ -14,6 +14,7 @@ import java.util.Optional;
 record BlockReader(ReferenceResolver references) {
     /// Returns all blocks with that name among the children of an element, in document order.
     List<NameValueBlock> blocks(Element parent, String name) {
+        // Most elements have no such block, so the list is allocated only for the first one.
         List<NameValueBlock> blocks = List.of();
         for (Element child : parent.children()) {
             if (!child.is(name)) continue;

@@ -40,6 +40,7 @@ final class DomainXml {
             return new Invalid(
                     name.get().line(),
                     "the agent VirtualDomain needs <name> on a line of its own, and no other line that ends with </name>");
+        // Without <memory>, the domain stands in: it has no number, and supplies the error's line.
         Element memory = domain.child("memory").orElse(domain);
         OptionalLong bytes = bytes(memory);
         if (bytes.isEmpty())

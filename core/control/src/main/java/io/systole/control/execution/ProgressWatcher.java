@@ -60,8 +60,8 @@ public final class ProgressWatcher {
     /// @return [Progress.UnderWay] only if the time was up
     public Progress until(Function<ClusterView, Progress> goal, Instant deadline)
             throws InterruptedException {
-        String lastNote = "";
-        String reportedNote = "";
+        String lastObstacle = "";
+        String reportedObstacle = "";
         lastNews = cluster.now();
         while (true) {
             boolean isChanged = cluster.followUp();
@@ -70,20 +70,20 @@ public final class ProgressWatcher {
                     CibValues.isAnyHostOnline(view.document())
                             ? goal.apply(view)
                             : Progress.notJoined();
-            if (progress instanceof Progress.UnderWay(var note)) {
-                if (!note.isEmpty() && !note.equals(reportedNote)) {
-                    cluster.announce(note);
-                    reportedNote = note;
+            if (progress instanceof Progress.UnderWay(var obstacle)) {
+                if (!obstacle.isEmpty() && !obstacle.equals(reportedObstacle)) {
+                    cluster.announce(obstacle);
+                    reportedObstacle = obstacle;
                 }
-                lastNote = note;
+                lastObstacle = obstacle;
             }
             reportLeftovers();
             reportEvents();
             // A follow-up change gives the cluster new work, so the goal must be tested again.
             boolean isOver = !isChanged && !(progress instanceof Progress.UnderWay);
             if (isOver) return progress;
-            if (cluster.now().isAfter(deadline)) return new Progress.UnderWay(lastNote);
-            if (lastNote.isEmpty()) reportWaiting();
+            if (cluster.now().isAfter(deadline)) return new Progress.UnderWay(lastObstacle);
+            if (lastObstacle.isEmpty()) reportWaiting();
             cluster.pause();
         }
     }
@@ -128,6 +128,7 @@ public final class ProgressWatcher {
     private void recordCheckEvent(ClusterEvent event) {
         if (event instanceof ClusterEvent.CheckFailed(var check))
             failedChecks.put(check.resource(), check);
+        // If the check of a start has failed, this event is that same start, and no restart.
         if (event instanceof ClusterEvent.Started(var vm, _)
                 && failedChecks.containsKey(vm)
                 && failedChecks.get(vm).occasion() != FailedCheck.Occasion.START) restarted.add(vm);

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 /// Checks whether a host has the files and bridges that a VM's definition needs. It parses the text once, and can be run
 /// repeatedly.
 public final class DefinitionPrecheck {
-    private final Definition.Kind kind;
+    private final Definition.Kind definitionKind;
     private final ParseResult parsed;
     private final String checksum;
     private final String domain;
@@ -25,7 +25,7 @@ public final class DefinitionPrecheck {
     public DefinitionPrecheck(Definition.Kind kind, String text) {
         // Another encoding of a comment or a title does not keep a guest from running.
         this.parsed = Definition.parse(kind, text.replace('\uFFFD', '?'));
-        this.kind = kind;
+        this.definitionKind = kind;
         this.checksum = DefinitionChecksum.of(text);
         this.domain = Definition.domainName(text);
     }
@@ -73,7 +73,8 @@ public final class DefinitionPrecheck {
         return results;
     }
 
-    /// Returns a finding if the definition calls for a parameter of the agent that the resource lacks.
+    /// Returns a finding if the definition calls for a parameter of the agent that the resource lacks. A missing
+    /// `hypervisor` matters only if the agent's default is another kind of hypervisor than the definition's.
     private static Optional<PrecheckResult> missingParameter(Guest vm, Definition definition) {
         Predicate<String> isMissing =
                 name ->
@@ -95,7 +96,8 @@ public final class DefinitionPrecheck {
     /// host chooses the script that connects a guest, so the name has that meaning if the host has such a switch: a bridge
     /// that is ready, but is no Linux bridge.
     private String bridgeName(String name, HostFiles host) {
-        String switchName = kind.switchOf(name);
+        String switchName = definitionKind.switchOf(name);
+        // A name with a colon is never that of a bridge, so it need not be looked up.
         boolean isSwitch =
                 !switchName.equals(name)
                         && (name.contains(":") || host.bridge(name) == HostFiles.Bridge.MISSING)

@@ -23,11 +23,11 @@ public final class NewOperationFinder {
     /// How many operations of each [Kind] are remembered. A history has only a few entries for the same task.
     private static final int REMEMBERED = 6;
 
-    /// Times are recorded in whole seconds.
+    /// The margin that [#oldUntil] leaves, because times are recorded in whole seconds.
     private static final Duration ROUNDING = Duration.ofSeconds(2);
 
-    /// The order of new operations. After missed CIBs several appear at once, and a `migrate_to` must come before its
-    /// `migrate_from`.
+    /// The order of new operations, of which several may appear at once after missed CIBs. Within one second the order is
+    /// that of a migration: `migrate_to`, `migrate_from`, stop, all others. (`false` sorts first.)
     private static final Comparator<PastOperation> ORDER =
             Comparator.comparing(PastOperation::began)
                     .thenComparing(it -> !it.is(Task.MIGRATE_TO))
@@ -71,6 +71,7 @@ public final class NewOperationFinder {
         return found;
     }
 
+    /// Adds the new operations of one resource's history to `found`. Fence devices (`stonith`) are left out.
     private void addNew(Element host, Element history, List<PastOperation> found) {
         if (history.attribute("class", "").equals("stonith")) return;
         Element before = lastSeen.put(host.id() + " " + history.id(), history);
@@ -81,6 +82,7 @@ public final class NewOperationFinder {
             boolean isOld =
                     !operation.isPending()
                             && operation.ended().isBefore(oldUntil.getOrDefault(name, Instant.MIN));
+            // `remember` comes first, because old operations must be remembered, too.
             if (remember(operation) && !isOld) found.add(operation);
         }
     }

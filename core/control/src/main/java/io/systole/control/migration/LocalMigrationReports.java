@@ -85,9 +85,9 @@ final class LocalMigrationReports {
         all.values().removeIf(MigrationReport.Paused.class::isInstance);
         for (MigrationReport it : news) {
             all.put(it.key(), it);
-            String key = errorKeysByTransitionKey.get(it.key());
-            if (key != null && it instanceof MigrationReport.Failed(_, var error))
-                all.put(key, new MigrationReport.Failed(key, error));
+            String errorKey = errorKeysByTransitionKey.get(it.key());
+            if (errorKey != null && it instanceof MigrationReport.Failed(_, var error))
+                all.put(errorKey, new MigrationReport.Failed(errorKey, error));
         }
         if (!writer.test(MigrationReport.format(all.values()))) return;
         published.clear();

@@ -39,27 +39,25 @@ public record PrecheckReports(ReportAttributes attributes, Element document, Ins
             return HostPrechecks.unreadable(attributes.error().get());
         var answers = new LinkedHashMap<NodeName, HostPrecheckStatus>();
         var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
-        var boots = new TreeMap<String, String>();
+        var bootIds = new TreeMap<String, String>();
         for (HostReport<PrecheckReport> report : reports()) {
             HostPrecheckStatus answer = statusOf(report, latest);
             answers.put(report.host(), answer);
             if (!answer.results().isEmpty()) results.put(report.host(), answer.results());
             if (!(answer instanceof HostPrecheckStatus.Ended))
-                report.current().ifPresent(it -> boots.put(report.host().value(), it.boot()));
+                report.current().ifPresent(it -> bootIds.put(report.host().value(), it.boot()));
         }
         return new HostPrechecks(
                 PrecheckPolicy.problems(results, document),
-                boots,
-                CibValues.clusterNodes(document).keySet().stream()
-                        .filter(it ->
-                                attributes
-                                        .read(HostSignals.SCHEDULER, it, now)
-                                        .current()
-                                        .isPresent())
-                        .toList(),
+                bootIds,
+                CibValues.clusterNodes(document).keySet().stream().filter(this::runsOurScheduler).toList(),
                 PrecheckPolicy.missed(answers),
                 PrecheckPolicy.autostarts(results),
                 VmFindings.reported(results, document));
+    }
+
+    private boolean runsOurScheduler(NodeName host) {
+        return attributes.read(HostSignals.SCHEDULER, host, now).current().isPresent();
     }
 
     /// Returns whether a host that has reported before has yet to answer this request in full.
@@ -77,7 +75,8 @@ public record PrecheckReports(ReportAttributes attributes, Element document, Ins
                         });
     }
 
-    /// Returns whether all hosts report the same checksum for a VM's definition; false if that is unknown.
+    /// Returns whether the hosts that report a VM's definition agree on its checksum; false if none reports it. A
+    /// `Defined` result names no host, so equal copies give equal results.
     public boolean areCopiesEqual(String vm) {
         return current()
                         .flatMap(it -> it.results().stream())

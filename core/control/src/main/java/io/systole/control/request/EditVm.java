@@ -40,11 +40,12 @@ public record EditVm(
         return in(new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
     }
 
-    /// Returns the CIB with the edit noted, the VM's size taken from the new definition, and its dependencies on the
-    /// storage.
+    /// Returns the CIB with the edit recorded, the VM's size taken from the new definition, and its dependencies on the
+    /// storage. If a restart is needed, the CIB also says so, and lists the pending edits.
     @Override
     public Element in(Snapshot cluster) {
         var writer = new VmResources(cluster);
+        // The `--reason` of an earlier request does not apply to this edit.
         Element noted = ResourceSettings.withoutReason(cluster.document(), vm);
         if (needsRestart)
             noted =

@@ -37,8 +37,13 @@ final class PastPlan {
 
     private final SavedInput input;
     private final Histories histories;
+
+    /// The resources that are interrupted already at the time of this input.
     private final Map<String, InterruptionAssessment> down;
+
+    /// The outages that have not begun, but were in the same plans as the outages in `down`, by resource.
     private final Map<String, InterruptionAssessment> unfinished;
+
     private @Nullable Decision pacemakerDecision;
     private @Nullable Decision underContinuity;
 
@@ -50,8 +55,6 @@ final class PastPlan {
                 /* unfinished= */ Map.of());
     }
 
-    /// @param down       the resources that are interrupted already
-    /// @param unfinished the outages that have not begun, but were in the same plans as the outages in `down`
     private PastPlan(
             SavedInput input,
             Histories histories,
@@ -70,7 +73,8 @@ final class PastPlan {
     /// @param downThen the resources that are interrupted at the time of `next`
     PastPlan followedBy(
             SavedInput next, Histories itsHistories, Map<String, InterruptionAssessment> downThen) {
-        // The inputs whose plans have begun an interruption that still lasts.
+        // The inputs whose plans have begun an interruption that still lasts. If this input is among
+        // them, its plan has been computed, and the plan's other outages are still to come.
         var openInputs = downThen.values().stream().map(InterruptionAssessment::input).toList();
         var stillToCome = new HashMap<>(unfinished);
         if (pacemakerDecision != null && openInputs.contains(input.name()))

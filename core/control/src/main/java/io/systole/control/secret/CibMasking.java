@@ -86,15 +86,15 @@ public final class CibMasking {
     /// @param number the version of that configuration. It is appended to the mask of each secret that has changed since
     public static Element configuration(Element document, String number, Element present) {
         var secrets = Secrets.of(document, present);
-        var now = ConfiguredValues.of(present);
-        String former = "%s(%s)".formatted(Secrets.MASK, number);
+        var presentValues = ConfiguredValues.of(present);
+        String formerMask = "%s(%s)".formatted(Secrets.MASK, number);
         return ConfiguredValues.changed(
                         document,
                         (place, value) ->
                                 secrets.masked(
                                         place.name(),
                                         value,
-                                        value.equals(now.get(place)) ? Secrets.MASK : former))
+                                        value.equals(presentValues.get(place)) ? Secrets.MASK : formerMask))
                 .child("configuration")
                 .orElseThrow();
     }
@@ -104,7 +104,7 @@ public final class CibMasking {
     /// @param past finds a CIB by the number of its configuration
     public static Unmasked unmasked(
             Element given, Element present, Function<String, Optional<Element>> past) {
-        var now = ConfiguredValues.of(present);
+        var presentValues = ConfiguredValues.of(present);
         // The values of each past configuration that a mask names, looked up on first use.
         var former = new HashMap<String, Map<ConfiguredValues.Place, String>>();
         var unknown = new ArrayList<String>();
@@ -116,21 +116,14 @@ public final class CibMasking {
                             if (!mask.find() || isDecoration(value)) return value;
                             var source =
                                     mask.group(1) == null
-                                            ? now
-                                            : former.computeIfAbsent(
+                                            ? presentValues : former.computeIfAbsent(
                                                     mask.group(1),
                                                     number ->
                                                             past.apply(number)
                                                                     .map(ConfiguredValues::of)
                                                                     .orElse(Map.of()));
                             String original = source.get(place);
-                            // A partly masked value is restored only if the client has left its
-                            // other parts unchanged.
-                            if (original != null
-                                    && (value.equals(mask.group())
-                                            || value.equals(
-                                                    Secrets.withMaskedParts(
-                                                            original, mask.group()))))
+                            if (original != null && isMaskedFormOf(value, original, mask.group()))
                                 return original;
                             unknown.add(place.id());
                             return value;
@@ -140,7 +133,13 @@ public final class CibMasking {
                 : new Unmasked.Unknown(List.copyOf(unknown));
     }
 
-    /// Returns whether the asterisks are where no secret would be, as in a description.
+    /// Whether the value is the mask alone, or the original with its secret parts masked and the rest unchanged.
+    private static boolean isMaskedFormOf(String value, String original, String mask) {
+        return value.equals(mask) || value.equals(Secrets.withMaskedParts(original, mask));
+    }
+
+    /// Whether the asterisks are ordinary text, as in a description: they are not the whole value, and no part of the value
+    /// has the form of a secret.
     private static boolean isDecoration(String value) {
         return !MASK.matcher(value).matches() && Secrets.withMaskedParts(value, "").equals(value);
     }

@@ -178,6 +178,7 @@ public final class HostStateText {
             alike.computeIfAbsent(because(it), _ -> new ArrayList<>()).add(it.resource());
         var reasons = new ArrayList<String>();
         alike.forEach((because, names) -> reasons.add(staying(names) + ": " + because));
+        // The causes leave out clone instances, which stay only for the VMs that need them.
         if (blocked.causes().size() < blocked.remaining().size())
             reasons.add(staying(blocked.clones()) + " as well");
         return reasons;

@@ -54,8 +54,8 @@ public final class WhyText {
     /// Whether the scores explain the placement. They don't for clone instances, which are placed one after another, nor for
     /// resources that the scheduler leaves in place.
     private static boolean isChosenByScores(Why why) {
-        return why.resource().equals(why.outcome().name())
-                && why.causes().stream()
+        boolean isInstance = !why.resource().equals(why.outcome().name());
+        return !isInstance && why.causes().stream()
                         .map(Cause::reason)
                         .noneMatch(it ->
                                 it.isHold()
@@ -102,27 +102,16 @@ public final class WhyText {
         for (NodeRating rating : choice.standings())
             text.labelled(
                     ("    %-" + width + "s  ").formatted(rating.node()),
-                    render(rating, reasonText));
+                    describeRating(rating, reasonText));
     }
 
-    private static String render(NodeRating rating, OperatorReasonText reasonText) {
+    private static String describeRating(NodeRating rating, OperatorReasonText reasonText) {
         var text = new StringBuilder("score ").append(rating.score());
         if (rating.chosen()) text.append(", chosen");
         String weights = rating.weights().stream().map(ScorePart::describe).collect(joining(", "));
         if (!weights.isEmpty()) text.append(" (").append(weights).append(')');
 
-        // Omit comparisons with other nodes if this node is banned. Omit the ban itself if the
-        // weights already list it.
-        var obstacles =
-                rating.obstacles().stream()
-                        .filter(it ->
-                                !rating.score().isMinusInfinity()
-                                        || !(it.reason() instanceof Reason.Outweighed))
-                        .filter(it ->
-                                !(it.reason() instanceof Reason.Banned ban
-                                        && it.because().isEmpty()
-                                        && rating.weights().contains(ban.by())))
-                        .toList();
+        var obstacles = rating.obstacles().stream().filter(it -> !isRedundant(it, rating)).toList();
         if (obstacles.isEmpty()) return text.toString();
         return text
                 + ": "
@@ -130,6 +119,15 @@ public final class WhyText {
                         .map(it -> brief(it, reasonText))
                         .distinct()
                         .collect(joining("; "));
+    }
+
+    /// Whether the obstacle adds nothing to the node's score: that another node is better than a banned one, or a ban
+    /// without further causes that the weights already list.
+    private static boolean isRedundant(Cause obstacle, NodeRating rating) {
+        if (obstacle.reason() instanceof Reason.Outweighed) return rating.score().isMinusInfinity();
+        return obstacle.reason() instanceof Reason.Banned ban
+                && obstacle.because().isEmpty()
+                && rating.weights().contains(ban.by());
     }
 
     /// Describes an obstacle for the comparison of nodes. It does not repeat the scores, which that table shows anyway.

@@ -67,7 +67,7 @@ public final class ForcedMigrations {
                 for (NodeName host : vm.nodes()) {
                     var all = new LinkedHashSet<>(forcedVms(document, host));
                     all.add(vm.id());
-                    document = with(document, host, all);
+                    document = withForcedList(document, host, all);
                 }
         return document;
     }
@@ -115,7 +115,7 @@ public final class ForcedMigrations {
                 .orElse(List.of());
     }
 
-    private static Element with(Element document, NodeName host, Collection<String> vms) {
+    private static Element withForcedList(Element document, NodeName host, Collection<String> vms) {
         return CibValues.withAttribute(document, host, UnfitHosts.FORCED, String.join(",", vms));
     }
 }

@@ -82,13 +82,10 @@ public final class UnconfirmedFailureReader {
             String name,
             List<HistoryEntry> entries) {
         if (!inventory.policy().has(Behavior.RETRY_FAILED_MONITOR)) return Optional.empty();
-        for (HistoryEntry entry : entries) {
-            if (!MonitorHistory.indicatesAlarm(entry)) continue;
-            var history = MonitorHistory.of(entries);
-            if (history.results().isEmpty() || retries(resource) == 0) break;
-            return new UnconfirmedFailureReader(inventory, resource, node, name, history).read();
-        }
-        return Optional.empty();
+        if (entries.stream().noneMatch(MonitorHistory::indicatesAlarm)) return Optional.empty();
+        var history = MonitorHistory.of(entries);
+        if (history.results().isEmpty() || retries(resource) == 0) return Optional.empty();
+        return new UnconfirmedFailureReader(inventory, resource, node, name, history).read();
     }
 
     /// Returns `monitor-retries`. By default only the monitors of VMs are repeated.
@@ -122,10 +119,10 @@ public final class UnconfirmedFailureReader {
         boolean isDelayed =
                 options.meta().containsKey("interval-origin")
                         || !options.meta().getOrDefault("start-delay", "0").equals("0");
-        return !isDelayed
-                || history.failures().stream().anyMatch(it -> it.interval().equals(monitor))
+        // An alarm shows as a failure in the history, in the monitor's note, or in its node attribute.
+        return !isDelayed || history.failures().stream().anyMatch(it -> it.interval().equals(monitor))
                 || noteOf(monitor).filter(note -> note.alarms() > 0).isPresent()
-                || (number(attribute("last-failure", monitor)) > 0 && hasRaisedAlarm(monitor));
+                || (attributeValue(attributeName("last-failure", monitor)) > 0 && hasRaisedAlarm(monitor));
     }
 
     /// Finds the stage of the alarm. A failure is *refuted* once each of the monitors has succeeded after it.
@@ -139,7 +136,8 @@ public final class UnconfirmedFailureReader {
                 .orElseGet(this::afterRefutation);
     }
 
-    /// Whether the response to this failure may wait until the monitor has been repeated.
+    /// Whether the response to this failure may wait until the monitor has been repeated. A fencing or reset never waits,
+    /// and an ignored failure needs no confirmation.
     private boolean mayWait(HistoryEntry failure) {
         var options =
                 OperationOptions.of(
@@ -215,7 +213,7 @@ public final class UnconfirmedFailureReader {
                                 new UnconfirmedFailure.Monitor(
                                         it,
                                         expectedExitCode,
-                                        attribute("fail-count", it),
+                                        attributeName("fail-count", it),
                                         new MonitorRetry(
                                                 alarms, retry, realFailures(it, isCounted))))
                         .toList();
@@ -227,7 +225,7 @@ public final class UnconfirmedFailureReader {
     /// Returns the monitor's fail count without the alarm. The count in the monitor's last note is an upper limit, because
     /// no real failure has been added since that note was made.
     private int realFailures(Interval monitor, boolean isAlarmCounted) {
-        long count = number(attribute("fail-count", monitor));
+        long count = attributeValue(attributeName("fail-count", monitor));
         if (isAlarmCounted && hasRaisedAlarm(monitor)) count--;
         int noted = noteOf(monitor).map(MonitorRetry::failures).orElse(MonitorRetry.MANY_FAILURES);
         return Math.clamp(count, 0, noted);
@@ -239,7 +237,7 @@ public final class UnconfirmedFailureReader {
     /// The answer is yes if the attribute is not written yet, is newer than a result of the monitor, or has the time of its
     /// failure.
     private boolean hasRaisedAlarm(Interval monitor) {
-        long lastFailureTime = number(attribute("last-failure", monitor));
+        long lastFailureTime = attributeValue(attributeName("last-failure", monitor));
         return lastFailureTime == 0
                 || history.results().stream()
                         .filter(it -> it.interval().equals(monitor))
@@ -254,12 +252,12 @@ public final class UnconfirmedFailureReader {
     }
 
     /// Returns the name of Pacemaker's node attribute for a monitor, such as `fail-count-web#monitor_10000`.
-    private String attribute(String kind, Interval monitor) {
+    private String attributeName(String kind, Interval monitor) {
         return kind + "-" + name + "#monitor_" + monitor.millis();
     }
 
     /// Returns the numeric value of a node attribute. `INFINITY` counts as the largest `int`.
-    private long number(String attribute) {
+    private long attributeValue(String attribute) {
         return node.attribute(attribute)
                 .map(it -> LenientParser.integer(it).orElse(Integer.MAX_VALUE))
                 .orElse(0L);

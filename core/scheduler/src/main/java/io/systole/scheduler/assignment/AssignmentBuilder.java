@@ -70,7 +70,7 @@ final class AssignmentBuilder implements PromotionBuilder {
     /// A cache of the capacity that each primitive needs.
     private final @Nullable Utilization[] needs;
 
-    /// The children of each resource. The choice of roles sorts the instances of a promotable clone.
+    /// The children of each resource. The promotion stage sorts the instances of a promotable clone ([#reorder]).
     private final List<List<Resource>> children = new ArrayList<>();
 
     // What is recorded for the explanation of the plan.
@@ -194,7 +194,7 @@ final class AssignmentBuilder implements PromotionBuilder {
 
     /// Fixes a held resource on its node and in its role before anything else is placed, so that colocated resources
     /// follow it and its capacity is taken. Only a [Hold] keeps a promoted role; a directed move does not. A stop that was
-    /// requested for the resource is withdrawn.
+    /// requested for the resource is withdrawn: the next role becomes `UNKNOWN`, which means not decided yet.
     void hold(FixedPlacement hold) {
         Primitive resource = hold.resource();
         leaveOn(hold.node(), resource);
@@ -435,7 +435,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         return mustBeDemoted ? Role.UNPROMOTED : next;
     }
 
-    /// Returns the priority for the result. The choice of roles has used the priorities of a promotable clone's instances
+    /// Returns the priority for the result. The promotion stage has used the priorities of a promotable clone's instances
     /// to rank them for promotion, so they get the clone's priority again. The members of a cloned group keep their changed
     /// priorities.
     private int finalPriority(Resource resource) {

@@ -24,6 +24,7 @@ final class NodeLoads implements NodeOrder.Load {
     /// The number of resources placed on each node. Like the two lists above, it is indexed by node.
     private final int[] resources;
 
+    /// Caches [#unusable()] until the condition of a node changes.
     private @Nullable List<Node> unusable;
 
     NodeLoads(Inventory inventory, Situation situation, Constraints constraints) {

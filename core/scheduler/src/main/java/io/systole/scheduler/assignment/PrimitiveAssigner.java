@@ -55,7 +55,7 @@ final class PrimitiveAssigner {
         boolean cantFence =
                 context.inventory.options().fencingEnabled() && !context.inventory.hasFenceDevice();
         if (cantFence) builder.markUnmanaged(primitive);
-        decide(primitive, wanted, mode);
+        decideNode(primitive, wanted, mode);
         builder.end(primitive);
         // A remote node can be used only if its connection has a node and will be up.
         if (primitive.isConnection())
@@ -123,9 +123,9 @@ final class PrimitiveAssigner {
             builder.decideRole(primitive, builder.currentRole(primitive));
     }
 
-    /// Gives the resource its node. An unmanaged resource stays where it is, and an unfinished migration may dictate the
-    /// node. Otherwise the scores decide.
-    private void decide(Primitive primitive, Optional<Node> wanted, AssignmentMode mode) {
+    /// Gives the resource its node. An unmanaged resource stays where it is, `stop-all-resources` leaves it no node, and
+    /// an unfinished migration may dictate the node (`requiredNode`). Otherwise the scores decide.
+    private void decideNode(Primitive primitive, Optional<Node> wanted, AssignmentMode mode) {
         if (!builder.isManaged(primitive)) {
             builder.decideRole(primitive, builder.currentRole(primitive));
             context.situation
@@ -139,16 +139,16 @@ final class PrimitiveAssigner {
             var stay = context.situation.of(primitive).requiredNode();
             if (stay.isPresent() && builder.nextRole(primitive) != Role.STOPPED)
                 builder.leaveOn(stay.get(), primitive);
-            else choose(primitive, wanted, mode);
+            else chooseByScores(primitive, wanted, mode);
         }
     }
 
-    /// Takes the best node that has enough capacity. If there is none, the resource gets no node, except in the cases of
-    /// [#isOnlyWaiting] and [#hostOfVm].
-    private void choose(Primitive primitive, Optional<Node> wanted, AssignmentMode mode) {
+    /// Takes the best node that has enough capacity.
+    private void chooseByScores(Primitive primitive, Optional<Node> wanted, AssignmentMode mode) {
         CapacityFilter capacity = checkCapacity(primitive);
         for (Node node : capacity.tooSmall())
             builder.scores(primitive).ban(node, Cause.CAPACITY, /* detail= */ "");
+        // A colocation may already have decided that the resource gets no node.
         if (!builder.isUnassigned(primitive)) return;
         var target = wanted.or(capacity::recommended);
         bestNode(primitive, builder.scores(primitive), target)
@@ -157,17 +157,18 @@ final class PrimitiveAssigner {
                 .map(node -> context.preferenceOnlyMoves.choose(primitive, node))
                 .ifPresentOrElse(
                         node -> builder.place(primitive, node),
-                        () -> {
-                            if (isOnlyWaiting(primitive))
-                                context.situation
-                                        .currentNode(primitive)
-                                        .ifPresent(node -> builder.leaveOn(node, primitive));
-                            else
-                                hostOfVm(primitive)
-                                        .ifPresentOrElse(
-                                                node -> builder.leaveOn(node, primitive),
-                                                () -> builder.placeNowhere(primitive, mode));
-                        });
+                        () -> placeWithoutCandidate(primitive, mode));
+    }
+
+    /// Handles a resource for which the scores leave no node. It gets none, except in the two cases tested here.
+    private void placeWithoutCandidate(Primitive primitive, AssignmentMode mode) {
+        if (awaitsEndOfBackoff(primitive))
+            context.situation.currentNode(primitive).ifPresent(node -> builder.leaveOn(node, primitive));
+        else
+            hostOfVm(primitive)
+                    .ifPresentOrElse(
+                            node -> builder.leaveOn(node, primitive),
+                            () -> builder.placeNowhere(primitive, mode));
     }
 
     /// Returns the node for a guest node's connection that got none by its scores: the node on which the guest's VM stays. The VM
@@ -193,7 +194,7 @@ final class PrimitiveAssigner {
 
     /// Whether the resource has no node only because a target is in backoff after a failed migration. Then the resource stays
     /// where it is until that target may be tried again.
-    private boolean isOnlyWaiting(Primitive primitive) {
+    private boolean awaitsEndOfBackoff(Primitive primitive) {
         var activity = context.situation.of(primitive);
         return !activity.migrations().avoided().isEmpty()
                 && !activity.failed()
@@ -273,6 +274,7 @@ final class PrimitiveAssigner {
         boolean inUniqueClone =
                 primitive.parent().orElse(null) instanceof Clone clone && clone.isUnique();
         var condition = builder.of(current);
+        // The current node must be able to run resources; otherwise its own `recordScore` is negative.
         return !inUniqueClone
                 && (highest.points() > 0
                         || !context.rebalancing.isWorthwhile(primitive, current, best))

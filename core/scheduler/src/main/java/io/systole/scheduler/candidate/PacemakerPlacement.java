@@ -115,18 +115,19 @@ public final class PacemakerPlacement {
                 && scores.has(node)
                 && !situation.of(resource).unfit().exclude(node)
                 && (!scores.of(node).isNegative()
-                        || (!isUpNow(resource)
-                                && scores.contributions(node).stream()
-                                        .allMatch(it ->
-                                                !it.amount().isNegative()
-                                                        || it.cause() == Cause.MIGRATION)));
+                        || (!isUpNow(resource) && isBannedOnlyByMigration(resource, node)));
+    }
+
+    private boolean isBannedOnlyByMigration(Primitive resource, Node node) {
+        return own.initialScores(resource).contributions(node).stream()
+                .allMatch(it -> !it.amount().isNegative() || it.cause() == Cause.MIGRATION);
     }
 
     /// The losses of a plan that Pacemaker's placement avoids, the greatest first.
     public List<Primitive> spared(ImpactAnalysis plan, PlanCost cost) {
         return cost.avoidableLosses().stream()
                 .filter(it ->
-                        staysDown(it, plan) ? pacemakersNode(it).isPresent() : keepsRunning(it))
+                        staysDown(it, plan) ? pacemakersNode(it).isPresent() : pacemakerKeepsRunning(it))
                 .toList();
     }
 
@@ -138,21 +139,22 @@ public final class PacemakerPlacement {
     public List<Holds> candidates(ImpactAnalysis best, PlanCost cost) {
         List<Primitive> spared = spared(best, cost);
         if (spared.isEmpty()) return List.of();
+        // The explanation of every directed move names the greatest loss.
         var purpose =
                 new DirectedMove.Spares(spared.getFirst(), staysDown(spared.getFirst(), best));
         Holds forSpared = withDirectedMoves(own.holds(), withPrimaries(spared).stream(), purpose);
         Holds running =
                 withDirectedMoves(
-                        forSpared, nodes.keySet().stream().filter(this::keepsRunning), purpose);
+                        forSpared, nodes.keySet().stream().filter(this::pacemakerKeepsRunning), purpose);
         Holds all =
                 withDirectedMoves(running, nodes.keySet().stream(), purpose)
                         .with(/* more= */ List.of(), bansForUnplaced(purpose));
-        // A drain is no emergency: resources held on a node on standby may stay there.
-        var waiting =
+        // A drain is no emergency, so the smallest set keeps the holds on nodes on standby.
+        var drainHolds =
                 best.assignment().holds().inPlace().stream()
                         .filter(it -> situation.of(it.node()).standby())
                         .toList();
-        return Stream.of(forSpared.with(waiting, /* moreBans= */ List.of()), running, all)
+        return Stream.of(forSpared.with(drainHolds, /* moreBans= */ List.of()), running, all)
                 .distinct()
                 .toList();
     }
@@ -174,7 +176,7 @@ public final class PacemakerPlacement {
     }
 
     /// Whether Pacemaker's placement lets the resource run on: it stays on its node, or can migrate to the new one.
-    private boolean keepsRunning(Primitive resource) {
+    private boolean pacemakerKeepsRunning(Primitive resource) {
         var activity = situation.of(resource);
         return isUpNow(resource)
                 && pacemakersNode(resource)

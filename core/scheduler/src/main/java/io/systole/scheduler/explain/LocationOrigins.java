@@ -62,7 +62,7 @@ final class LocationOrigins {
                 inventory.resource(resource).flatMap(it -> it.meta(NOTE)).map(ForeignText::plain);
         return RequestedLocation.of(location)
                 .map(it -> List.of(new Reason.Requested(resource, it, note).asLeaf()))
-                .orElseGet(() -> rule(location, node, /* applies= */ true));
+                .orElseGet(() -> explainFirstRule(location, node, /* applies= */ true));
     }
 
     /// Returns what controls the score of the location with this id: node health, DRBD, a node attribute, or an
@@ -72,7 +72,7 @@ final class LocationOrigins {
         if (id.startsWith(DRBD)) return ConstraintEffects.Source.DRBD;
         boolean isTested =
                 index.definition(id).orElse(null) instanceof LocationDefinition location
-                        && location.rules().stream().anyMatch(it -> !tests(it).isEmpty());
+                        && location.rules().stream().anyMatch(it -> !testedAttributes(it).isEmpty());
         return isTested
                 ? ConstraintEffects.Source.ATTRIBUTE
                 : ConstraintEffects.Source.ADMINISTRATOR;
@@ -97,7 +97,8 @@ final class LocationOrigins {
                 .toList();
     }
 
-    /// The rules that would let the resource run on the node, if they applied.
+    /// Returns the rules that would let the resource run on the node, if they applied. These are the rules of the locations
+    /// that give this node no score, and give no node a negative one.
     List<Cause> unmet(Resource resource, Node node) {
         var found = new ArrayList<Cause>();
         for (Location location : index.locations(resource))
@@ -106,7 +107,7 @@ final class LocationOrigins {
                                     nodeScore.node() == node || nodeScore.score().isNegative())
                     && index.definition(location.id()).orElse(null)
                             instanceof LocationDefinition written)
-                found.addAll(rule(written, node, /* applies= */ false));
+                found.addAll(explainFirstRule(written, node, /* applies= */ false));
         return found;
     }
 
@@ -116,7 +117,7 @@ final class LocationOrigins {
         return node.attributes().entrySet().stream()
                 .filter(it -> it.getKey().startsWith(HEALTH))
                 .filter(it -> health.parse(it.getValue()).filter(Score::isNegative).isPresent())
-                .map(it -> attribute(node, it.getKey(), "green"))
+                .map(it -> explainAttribute(node, it.getKey(), "green"))
                 .toList();
     }
 
@@ -124,27 +125,27 @@ final class LocationOrigins {
     /// changes.
     ///
     /// @param applies whether the rule applies to the node now
-    private List<Cause> rule(LocationDefinition location, Node node, boolean applies) {
+    private List<Cause> explainFirstRule(LocationDefinition location, Node node, boolean applies) {
         if (location.rules().isEmpty()) return List.of();
         Condition.Rule rule = location.rules().getFirst();
         var changes = new TreeSet<Instant>();
         Instant now = inventory.now();
-        Function<Instant, RuleContext> at =
+        Function<Instant, RuleContext> contextAt =
                 time -> RuleContext.at(time, changes::add).onNode(node.attributes());
         // This evaluation only collects the instants at which the result may change.
-        RuleEvaluator.passes(rule, at.apply(now));
+        RuleEvaluator.passes(rule, contextAt.apply(now));
         // Rules about hours and weekdays report no such instants, so each hour of a week is tried.
         if (changes.isEmpty() && isAboutTime(rule))
             for (int hours = 1; hours <= 7 * 24; hours++)
                 changes.add(now.truncatedTo(ChronoUnit.HOURS).plus(hours, ChronoUnit.HOURS));
+        // The instants are copied, because each further evaluation adds to `changes`.
         var later = List.copyOf(changes.tailSet(now, false)).stream();
-        var until =
-                later.filter(it -> applies != RuleEvaluator.passes(rule, at.apply(it))).findFirst();
+        var until = later.filter(it -> applies != RuleEvaluator.passes(rule, contextAt.apply(it))).findFirst();
         return List.of(
                 new Reason.Rule(location.id(), node.name(), applies, RuleText.of(rule), until)
                         .causedBy(
-                                tests(rule).stream()
-                                        .map(it -> attribute(node, it.name(), it.value()))
+                                testedAttributes(rule).stream()
+                                        .map(it -> explainAttribute(node, it.name(), it.value()))
                                         .toList()));
     }
 
@@ -158,12 +159,12 @@ final class LocationOrigins {
     private record Test(String name, String value) {}
 
     /// Returns the node attributes that a rule reads. Built-in ones such as `#uname` are left out, except for node health.
-    private static List<Test> tests(Condition condition) {
+    private static List<Test> testedAttributes(Condition condition) {
         var found = new ArrayList<Test>();
         if (condition instanceof Condition.Rule rule) {
             String scoring = rule.attributes().get("score-attribute");
             if (scoring != null) found.add(new Test(scoring, "1"));
-            for (Condition part : rule.conditions()) found.addAll(tests(part));
+            for (Condition part : rule.conditions()) found.addAll(testedAttributes(part));
         } else if (condition instanceof Condition.NodeAttribute(_, var test)) {
             String name = test.getOrDefault("attribute", "#");
             if (!name.startsWith("#") || name.startsWith(HEALTH))
@@ -173,7 +174,7 @@ final class LocationOrigins {
     }
 
     /// Guesses who has set a node attribute, from its name and from where it is stored.
-    private Reason.Writer writer(String name) {
+    private Reason.Writer guessWriter(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         if (lower.startsWith(HEALTH)) return Reason.Writer.HEALTH_AGENT;
         if (lower.contains("drbd") || lower.contains("fenced")) return Reason.Writer.FENCE_HANDLER;
@@ -190,7 +191,7 @@ final class LocationOrigins {
     /// Describes a node attribute, with other values that a remedy can try: those of the other nodes, the rule's own value,
     /// and that value plus one, which satisfies a "greater than". If no node has the attribute, a similar name is
     /// suggested.
-    private Cause attribute(Node node, String name, String valueInRule) {
+    private Cause explainAttribute(Node node, String name, String valueInRule) {
         var others = new LinkedHashSet<String>();
         for (Node other : inventory.nodes()) other.attribute(name).ifPresent(others::add);
         others.add(valueInRule);
@@ -203,7 +204,7 @@ final class LocationOrigins {
                         name,
                         node.attribute(name).map(ForeignText::plain),
                         others.stream().map(ForeignText::plain).toList(),
-                        writer(name));
+                        guessWriter(name));
         if (inventory.nodes().stream().anyMatch(it -> it.attribute(name).isPresent()))
             return found.asLeaf();
         var alike = new SpellingSuggestion(node.attributes().keySet()).nearest(name).stream();

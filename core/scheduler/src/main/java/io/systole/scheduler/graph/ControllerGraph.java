@@ -46,12 +46,12 @@ public final class ControllerGraph {
     public static TransitionGraph withFencingFirst(TransitionGraph graph, Instant now) {
         if (!graph.hasWork()) return graph;
         long soon = now.plus(SOON).getEpochSecond();
-        long requested =
+        long plannedRecheck =
                 graph.header("recheck-by")
                         .map(text -> LenientParser.integer(text).orElse(soon))
                         .orElse(soon);
         var header = new LinkedHashMap<>(graph.header());
-        header.put("recheck-by", Long.toString(Math.min(requested, soon)));
+        header.put("recheck-by", Long.toString(Math.min(plannedRecheck, soon)));
         // A synapse is a step with its inputs. The fencings are copied first, then the others, and
         // all are renumbered.
         var synapses = new ArrayList<Synapse>(graph.synapses().size());

@@ -53,7 +53,7 @@ public final class GraphWriter {
 
     private void write(PlannedAction action) {
         written.set(action.id());
-        var before = new ArrayList<Integer>();
+        var inputIds = new ArrayList<Integer>();
         // Whether the action follows the resource's own `migrate_from`. Such a stop of a remote
         // connection only cleans up, and does not take the remote node down.
         boolean arrives = false;
@@ -63,7 +63,7 @@ public final class GraphWriter {
                     input.action().is(Task.MIGRATE_FROM)
                             && input.action().isOfSameResourceAs(action);
             if (!input.isTaken()) continue;
-            before.add(input.action().id());
+            inputIds.add(input.action().id());
             awaited.set(input.action().id());
         }
         int priority =
@@ -72,7 +72,7 @@ public final class GraphWriter {
                         Math.min(
                                 priorityLimit,
                                 action.resource().map(assignment::priority).orElse(0)));
-        synapses.add(new Synapse(synapses.size(), priority, steps.write(action, arrives), before));
+        synapses.add(new Synapse(synapses.size(), priority, steps.write(action, arrives), inputIds));
     }
 
     /// Returns the steps that others wait for, but that are not in the graph.

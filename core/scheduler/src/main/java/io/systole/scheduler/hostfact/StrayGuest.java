@@ -57,9 +57,7 @@ public record StrayGuest(
         return asUncertainVm().advice();
     }
 
-    /// Describes the guest as a VM in doubt, with the risk of a clean-up. If the VM runs twice, the probes would find both
-    /// guests, and the VM would be restarted. If its agent can't find it, only the host's report would prevent a second
-    /// start.
+    /// Describes the guest as a VM in doubt.
     public UncertainVm asUncertainVm() {
         NodeName host = recorded.orElse(hosts.getFirst());
         String hiddenGuestAdvice =
@@ -75,11 +73,14 @@ public record StrayGuest(
                 /* cause= */ Optional.empty(),
                 /* remedy= */ isHidden && !runsTwice() ? remedy() + hiddenGuestAdvice : remedy(),
                 /* firstStep= */ remedy(),
-                runsTwice()
-                        ? UncertainVm.CleanUp.RESTARTS
-                        : isHidden
-                                ? UncertainVm.CleanUp.LEAVES_REPORT
-                                : UncertainVm.CleanUp.HARMLESS,
+                effectOfCleanUp(),
                 /* endsByItself= */ false);
+    }
+
+    private UncertainVm.CleanUp effectOfCleanUp() {
+        // The probes would find both guests, and the VM would be restarted.
+        if (runsTwice()) return UncertainVm.CleanUp.RESTARTS;
+        // The probes would miss a hidden guest, so only the host's report would prevent a second start.
+        return isHidden ? UncertainVm.CleanUp.LEAVES_REPORT : UncertainVm.CleanUp.HARMLESS;
     }
 }

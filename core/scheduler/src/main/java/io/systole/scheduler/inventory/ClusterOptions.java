@@ -15,6 +15,7 @@ import java.util.Optional;
 /// @param symmetric        `symmetric-cluster`: whether resources may run on nodes that no location names
 /// @param startupProbes    whether resources are probed where their state is unknown
 /// @param fencingAction    `reboot` or `off`
+/// @param sbd              how the hosts use SBD, the watchdog daemon
 /// @param stopAll          `stop-all-resources`
 /// @param stopRemoved      whether resources that are no longer configured are stopped
 /// @param cancelRemoved    whether recurring operations that are no longer configured are cancelled

@@ -84,15 +84,17 @@ public final class OperationOptions {
     ///
     /// @param managed whether the cluster may act on the resource
     public OnFail onFail(boolean managed) {
+        // A connection with a launcher is that of a guest node.
         boolean isRemoteNodeConnection =
                 resource instanceof Primitive primitive
                         && primitive.isConnection()
                         && primitive.launcher().isEmpty();
+        // During a probe or start the connection is not established yet.
         boolean resetsRemote = isRemoteNodeConnection && !isProbe() && !task.equals(Task.START);
         if (resetsRemote && !managed) return OnFail.STOP;
         return configured()
                 .orElseGet(() ->
-                        defaultOr(
+                        restartLauncherOr(
                                 resetsRemote
                                         ? OnFail.RESET_REMOTE
                                         : OnFail.defaultFor(task, fencingEnabled)));
@@ -118,7 +120,7 @@ public final class OperationOptions {
     }
 
     /// Returns the default for a resource inside a VM or container, which is to restart that; otherwise returns `other`.
-    private OnFail defaultOr(OnFail other) {
+    private OnFail restartLauncherOr(OnFail other) {
         return hasLauncher() ? OnFail.RESTART_CONTAINER : other;
     }
 
@@ -130,7 +132,8 @@ public final class OperationOptions {
         return task.equals(Task.MONITOR) && !interval.isRecurring();
     }
 
-    /// Returns the role to recover to after a failure; STARTED means no particular one.
+    /// Returns the role to recover to after a failure; STARTED means no particular one. A reset connection with a
+    /// `reconnect_interval` stays stopped, because it must wait for that interval.
     public Role roleAfter(OnFail strategy) {
         if (strategy == OnFail.STOP) return Role.STOPPED;
         if (strategy == OnFail.RESET_REMOTE && resource.options().reconnectInterval().isPresent())

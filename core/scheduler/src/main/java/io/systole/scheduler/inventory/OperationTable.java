@@ -57,7 +57,7 @@ final class OperationTable {
                 resource,
                 task,
                 interval,
-                forNode(meta, resource, task, interval, node),
+                withFenceDeviceTimeout(meta, resource, task, interval, node),
                 ownParameters(definition, node),
                 cluster.fencingEnabled());
     }
@@ -131,7 +131,7 @@ final class OperationTable {
     }
 
     /// For starts and probes of fence devices `pcmk_monitor_timeout` overrides the timeout.
-    private Map<String, String> forNode(
+    private Map<String, String> withFenceDeviceTimeout(
             Map<String, String> meta,
             Resource resource,
             TaskName task,
@@ -222,7 +222,7 @@ final class OperationTable {
     }
 
     /// Converts `start-delay` to milliseconds. Without that option, `interval-origin` delays a recurring operation until
-    /// the origin, or until the next whole number of intervals after it.
+    /// the next time that is a whole number of intervals away from the origin.
     private void setStartDelay(Map<String, String> table, Interval interval) {
         String delay = table.get("start-delay");
         if (delay != null) {
@@ -237,6 +237,7 @@ final class OperationTable {
                     long seconds = Math.max(interval.millis() / 1000, 1);
                     long sinceLastRun =
                             (context.now().getEpochSecond() - from.getEpochSecond()) % seconds;
+                    // The remainder is negative if the origin is still ahead.
                     long wait = sinceLastRun <= 0 ? -sinceLastRun : seconds - sinceLastRun;
                     table.put("start-delay", Long.toString(wait * 1000));
                 });

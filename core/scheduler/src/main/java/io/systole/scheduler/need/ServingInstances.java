@@ -24,7 +24,7 @@ import java.util.Set;
 /// dependant is ordered after. Of a clone, the dependant uses the instances on its own node, or any instance if that node has
 /// none. Of any other supplier it uses all primitives.
 ///
-/// If the ordering is about promotion, only promoted instances count.
+/// Below, `task` is the supplier's action in the ordering. If it is a promotion or demotion, only promoted instances count.
 public final class ServingInstances {
     /// The instances that a dependant uses now.
     ///
@@ -85,7 +85,7 @@ public final class ServingInstances {
         var to = assignment.node(dependant);
         if (to.isEmpty()) return ServedBy.NOTHING;
         var local = afterTransition(supplier.resource(), supplier.task(), to.get());
-        // The instance of a cloned group may be only partly up on the node.
+        // An instance of a cloned group is only partly up if the group has more members than `local`.
         boolean lacksMember =
                 supplier.resource() instanceof Clone clone
                         && clone.children().stream()
@@ -118,12 +118,9 @@ public final class ServingInstances {
     /// Whether the supplier is up throughout the transition: any instance of a clone, every member of a group.
     public boolean staysUp(Resource supplier, TaskName task) {
         if (supplier instanceof Primitive primitive) return staysUp(primitive, task);
-        boolean oneIsEnough = supplier instanceof Clone;
-        // The first child that stays up decides for a clone, and the first that does not for a
-        // group.
-        for (Resource child : supplier.children())
-            if (staysUp(child, task) == oneIsEnough) return oneIsEnough;
-        return !oneIsEnough;
+        return supplier instanceof Clone
+                ? supplier.children().stream().anyMatch(it -> staysUp(it, task))
+                : supplier.children().stream().allMatch(it -> staysUp(it, task));
     }
 
     /// Whether the primitive is healthy, is up before and after the transition, and either stays on its node or can migrate

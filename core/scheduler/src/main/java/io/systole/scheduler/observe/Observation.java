@@ -152,7 +152,7 @@ public final class Observation {
     }
 
     /// Returns why a migration of the primitive from this host must not be aborted. Works even if the history entry of the
-    /// migration has been erased.
+    /// migration has been erased. An unknown VM or host gives `NOT_HEALTHY`, so that nothing is aborted.
     public synchronized Optional<RunningMigration.Obstacle> abortObstacle(
             String resourceName, NodeName source) {
         var inventory = situation.inventory();
@@ -170,7 +170,7 @@ public final class Observation {
                         it instanceof Primitive vm
                                 ? UncertainVmFinder.stray(situation, vm).stream()
                                 : Stream.empty())
-                .sorted(Comparator.comparing(it -> !it.runsTwice()))
+                .sorted(Comparator.comparing(StrayGuest::runsTwice).reversed())
                 .toList();
     }
 

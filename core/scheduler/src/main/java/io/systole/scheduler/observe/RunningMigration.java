@@ -65,7 +65,7 @@ public record RunningMigration(
                         source.name(),
                         target.name(),
                         since,
-                        PrimitiveState.limit(vm, situation).orElseThrow(),
+                        /* timeout= */ PrimitiveState.limit(vm, situation).orElseThrow(),
                         ConvergenceOptions.of(inventory.policy(), vm, parameters).maxPause(),
                         obstacle(vm, source, situation)));
     }
@@ -81,6 +81,7 @@ public record RunningMigration(
                 GuestKind.of(vm.agent(), parameters)
                         .filter(it -> it.has(GuestCapability.ABORT))
                         .isPresent();
+        // An instance of an anonymous clone (not `isUnique`) counts as unsupported, whatever its agent.
         if (!isSupported || !vm.isUnique()) return Optional.of(Obstacle.AGENT);
         if (TransferMode.of(parameters) == TransferMode.POST_COPY)
             return Optional.of(Obstacle.POST_COPY);
@@ -98,7 +99,7 @@ public record RunningMigration(
         if (hasOnFail) return Optional.of(Obstacle.ON_FAIL);
         if (!situation.of(vm).managed() || situation.of(vm).failed())
             return Optional.of(Obstacle.NOT_HEALTHY);
-        boolean stays = situation.of(source).isClean() && !situation.of(source).shuttingDown();
-        return stays ? Optional.empty() : Optional.of(Obstacle.SOURCE_LEAVES);
+        boolean sourceStays = situation.of(source).isClean() && !situation.of(source).shuttingDown();
+        return sourceStays ? Optional.empty() : Optional.of(Obstacle.SOURCE_LEAVES);
     }
 }

@@ -63,12 +63,12 @@ public final class PlanSettler {
         disableContradictions(draft, inputs);
     }
 
-    /// Drops orders between a resource inside a guest node and the resource that runs the guest, and orders by which
-    /// two migrations would wait for each other's capacity.
+    /// Disables the relations by which a VM would wait for its own guest node, or a migration for capacity that it must free
+    /// first. A relation in `then.before()` makes `then` wait for the action `relation.other()`.
     private static void disableContradictions(PlanDraft draft, ActionInputs inputs) {
         for (Action then : draft.actions().reversed())
             for (Relation relation : then.before())
-                if (contradictsGuest(relation, then) || awaitsOwnCapacity(relation, then, inputs))
+                if (ordersLauncherAfterItsGuestNode(relation, then) || awaitsOwnCapacity(relation, then, inputs))
                     relation.disable();
     }
 
@@ -83,7 +83,7 @@ public final class PlanSettler {
 
     /// Whether a constraint orders an action of a VM after an action on that VM's own guest node. Only the scheduler may
     /// order these two, and it marks its orders as `CLUSTER_MADE`.
-    private static boolean contradictsGuest(Relation relation, Action then) {
+    private static boolean ordersLauncherAfterItsGuestNode(Relation relation, Action then) {
         if (relation.has(OrderFlag.CLUSTER_MADE) || relation.other().resource().isEmpty())
             return false;
         var launcher = relation.other().node().flatMap(Node::launcher);

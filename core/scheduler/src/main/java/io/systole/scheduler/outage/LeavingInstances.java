@@ -16,7 +16,7 @@ import java.util.Set;
 /// Finds the clone instances and bundle replicas that stop on a drained node while others keep running. These are not reported as
 /// outages.
 ///
-/// An instance counts only if its stop interrupts no other resource. A promoted instance counts only if another instance is
+/// The stop remains an outage if it interrupts another resource, or if the instance is promoted and no other instance is
 /// promoted already.
 record LeavingInstances(Situation situation, Assignment assignment, PlanEffects effects) {
 
@@ -24,7 +24,7 @@ record LeavingInstances(Situation situation, Assignment assignment, PlanEffects 
     Set<Primitive> among(List<Interruption> interruptions) {
         Map<Primitive, Interruption> candidates = new LinkedHashMap<>();
         for (Interruption interruption : interruptions)
-            if (leaves(interruption)) candidates.put(interruption.resource(), interruption);
+            if (isCandidate(interruption)) candidates.put(interruption.resource(), interruption);
         // A candidate that causes an outage is removed. Its own stop is then an outage, too, which
         // may remove further candidates. So repeat until nothing changes.
         while (candidates
@@ -36,16 +36,16 @@ record LeavingInstances(Situation situation, Assignment assignment, PlanEffects 
     /// Returns all resources in the chains of causes of the outages, which are the interruptions of all but the candidates.
     private static Set<Primitive> causingOtherInterruptions(
             Map<Primitive, Interruption> candidates, List<Interruption> interruptions) {
-        var needed = new LinkedHashSet<Primitive>();
+        var causes = new LinkedHashSet<Primitive>();
         for (Interruption interruption : interruptions)
             if (!candidates.containsKey(interruption.resource()))
-                needed.addAll(interruption.cause().chain());
-        return needed;
+                causes.addAll(interruption.cause().chain());
+        return causes;
     }
 
     /// Whether the interruption is a candidate: a redundant instance stops on a healthy host that is being emptied, and
     /// neither a failure nor a request for its stop is the cause.
-    private boolean leaves(Interruption interruption) {
+    private boolean isCandidate(Interruption interruption) {
         Primitive resource = interruption.resource();
         // For a resource inside a bundle, the host of its container counts.
         Node host =
@@ -55,10 +55,10 @@ record LeavingInstances(Situation situation, Assignment assignment, PlanEffects 
                         .filter(_ -> interruption.from().isInsideBundle())
                         .flatMap(situation::currentNode)
                         .orElse(interruption.from());
-        var home = situation.of(host);
-        boolean emptied = home.standby() || home.shuttingDown();
+        var hostCondition = situation.of(host);
+        boolean emptied = hostCondition.standby() || hostCondition.shuttingDown();
         return emptied
-                && home.online()
+                && hostCondition.online()
                 && !effects.isFenced(host)
                 && !interruption.cause().kind().isForced()
                 && !interruption.cause().kind().isRequested()

@@ -20,18 +20,18 @@ public final class Holds {
     /// A node that a resource must avoid for now.
     public record Ban(Primitive resource, Node node, BanReason reason) {}
 
-    private final Map<Primitive, FixedPlacement> holds;
+    private final Map<Primitive, FixedPlacement> fixedPlacements;
     private final Set<Ban> bans;
 
-    private Holds(Map<Primitive, FixedPlacement> holds, Set<Ban> bans) {
-        this.holds = Collections.unmodifiableMap(holds);
+    private Holds(Map<Primitive, FixedPlacement> fixedPlacements, Set<Ban> bans) {
+        this.fixedPlacements = Collections.unmodifiableMap(fixedPlacements);
         this.bans = Collections.unmodifiableSet(bans);
     }
 
     /// Returns a copy with more fixed placements and bans. A hold replaces a directed move or a looser hold; otherwise the
     /// first fixed placement of a resource stays.
     public Holds with(Collection<? extends FixedPlacement> more, Collection<Ban> moreBans) {
-        var all = new LinkedHashMap<>(holds);
+        var all = new LinkedHashMap<>(fixedPlacements);
         for (FixedPlacement fixed : more) all.merge(fixed.resource(), fixed, Holds::stricter);
         var allBans = new LinkedHashSet<>(bans);
         allBans.addAll(moreBans);
@@ -48,14 +48,14 @@ public final class Holds {
 
     /// Returns a copy without the fixed placements of these resources.
     public Holds without(Collection<Primitive> resources) {
-        var left = new LinkedHashMap<>(holds);
+        var left = new LinkedHashMap<>(fixedPlacements);
         left.keySet().removeAll(resources);
         return new Holds(left, bans);
     }
 
     /// Returns the holds and directed moves, in the order in which they were added.
     public Collection<FixedPlacement> all() {
-        return holds.values();
+        return fixedPlacements.values();
     }
 
     /// Returns the holds, without the directed moves.
@@ -69,13 +69,13 @@ public final class Holds {
 
     public Optional<FixedPlacement> of(Resource resource) {
         return resource instanceof Primitive primitive
-                ? Optional.ofNullable(holds.get(primitive))
+                ? Optional.ofNullable(fixedPlacements.get(primitive))
                 : Optional.empty();
     }
 
     /// Whether the resource, or a part of it, has a fixed placement.
     public boolean affects(Resource resource) {
-        if (holds.isEmpty()) return false;
+        if (fixedPlacements.isEmpty()) return false;
         if (resource instanceof Primitive) return of(resource).isPresent();
         for (Resource child : resource.children()) if (affects(child)) return true;
         return false;
@@ -104,11 +104,11 @@ public final class Holds {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Holds that && holds.equals(that.holds) && bans.equals(that.bans);
+        return other instanceof Holds that && fixedPlacements.equals(that.fixedPlacements) && bans.equals(that.bans);
     }
 
     @Override
     public int hashCode() {
-        return 31 * holds.hashCode() + bans.hashCode();
+        return 31 * fixedPlacements.hashCode() + bans.hashCode();
     }
 }

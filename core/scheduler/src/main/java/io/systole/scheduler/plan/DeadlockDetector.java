@@ -29,9 +29,11 @@ public final class DeadlockDetector {
     private DeadlockDetector(ActionPlan plan, Set<PlannedAction> impossible) {
         this.plan = plan;
         for (PlannedAction action : plan.chosen()) {
-            // An impossible action waits for one input that never comes.
-            if (impossible.contains(action)) waiting.put(action, 1);
-            if (impossible.contains(action)) continue;
+            if (impossible.contains(action)) {
+                // It waits for one input that never comes.
+                waiting.put(action, 1);
+                continue;
+            }
             int inputs = 0;
             for (PlannedInput input : plan.inputs(action)) {
                 if (!input.isTaken()) continue;
@@ -49,7 +51,7 @@ public final class DeadlockDetector {
     private static DeadlockDetector afterSimulation(
             ActionPlan plan, Set<PlannedAction> impossible) {
         var detector = new DeadlockDetector(plan, impossible);
-        detector.finish(plan.chosen());
+        detector.simulateCompletion(plan.chosen());
         return detector;
     }
 
@@ -86,7 +88,7 @@ public final class DeadlockDetector {
     }
 
     /// Simulates the completion of all actions that can happen, so that only the stuck ones keep waiting.
-    private void finish(List<PlannedAction> actions) {
+    private void simulateCompletion(List<PlannedAction> actions) {
         Deque<PlannedAction> ready = new ArrayDeque<>();
         for (PlannedAction action : actions) if (!isStuck(action)) ready.add(action);
         while (!ready.isEmpty()) {
@@ -100,14 +102,15 @@ public final class DeadlockDetector {
         return waiting.getOrDefault(action, 0) > 0;
     }
 
-    /// Returns the cycles or, if there are none, the resources whose stops and migrations wait for an impossible action.
+    /// Returns the cycles that contain a stop or migration. If there are none, returns the resources whose stops and
+    /// migrations are stuck for another reason, such as an action that will not happen.
     private List<Deadlock> deadlocks() {
         var found = new ArrayList<Deadlock>();
         Set<PlannedAction> visited = new LinkedHashSet<>();
         for (PlannedAction action : plan.chosen()) {
             if (!isStuck(action) || visited.contains(action)) continue;
-            var owners = new LinkedHashSet<>(findCycle(action, visited));
-            if (!owners.isEmpty()) found.add(new Deadlock.Loop(List.copyOf(owners)));
+            var leaving = new LinkedHashSet<>(findCycle(action, visited));
+            if (!leaving.isEmpty()) found.add(new Deadlock.Loop(List.copyOf(leaving)));
         }
         if (!found.isEmpty()) return found;
         var blocked = new LinkedHashSet<Primitive>();
@@ -142,10 +145,10 @@ public final class DeadlockDetector {
     }
 
     private static List<Primitive> leavingResources(List<PlannedAction> loop) {
-        var owners = new LinkedHashSet<Primitive>();
+        var leaving = new LinkedHashSet<Primitive>();
         for (PlannedAction action : loop)
-            if (leavesNode(action)) action.primitive().ifPresent(owners::add);
-        return List.copyOf(owners);
+            if (leavesNode(action)) action.primitive().ifPresent(leaving::add);
+        return List.copyOf(leaving);
     }
 
     /// Whether the action takes its resource off a node.

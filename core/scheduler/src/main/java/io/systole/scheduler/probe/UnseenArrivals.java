@@ -46,7 +46,7 @@ final class UnseenArrivals {
         // some host has no history at all, all results are stale.
         long staleBefore =
                 seemsFailed(resource) || hostsWithoutHistory(resource).isEmpty()
-                        ? latestResultTime(resource, known)
+                        ? latestPossibleDeparture(resource, known)
                         : Long.MAX_VALUE;
         return known.stream()
                 .filter(history ->
@@ -62,19 +62,20 @@ final class UnseenArrivals {
     }
 
     /// Whether these rules apply: the policy is `continuity`, and the resource can migrate and is no anonymous instance.
-    private boolean isVm(Primitive resource) {
+    private boolean appliesTo(Primitive resource) {
         return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && resource.isMigratable()
                 && resource.isUnique();
     }
 
     private boolean seemsStopped(Primitive resource) {
-        return isVm(resource) && !situation.of(resource).isActive();
+        return appliesTo(resource) && !situation.of(resource).isActive();
     }
 
+    /// Whether the VM has failed, and the cluster is free to recover it, which would start it again.
     private boolean seemsFailed(Primitive resource) {
         var activity = situation.of(resource);
-        return isVm(resource)
+        return appliesTo(resource)
                 && activity.failed()
                 && activity.managed()
                 && !activity.isLocationUncertain()
@@ -84,7 +85,7 @@ final class UnseenArrivals {
     /// Returns the hosts without a history of the VM, unless a start or arrival is recorded where the VM is active. These hosts
     /// may have lost their history, so they are probed even if probes are disabled.
     List<Node> withoutHistory(Primitive resource) {
-        if (!isVm(resource) || resource.targetRole() == Role.STOPPED || resource.isRemoved())
+        if (!appliesTo(resource) || resource.targetRole() == Role.STOPPED || resource.isRemoved())
             return List.of();
         var active = situation.of(resource).active();
         for (OperationHistory history : situation.histories(resource)) {
@@ -108,9 +109,10 @@ final class UnseenArrivals {
         return assignment.of(node).online() && assignment.of(node).isClean();
     }
 
-    /// Returns the time of the latest result from a host that the VM may have left unnoticed. The probes that this class has
-    /// caused don't count, or the hosts would be probed in turn forever.
-    private long latestResultTime(Primitive resource, List<OperationHistory> known) {
+    /// Returns the time of the latest result from a host that the VM may have left unnoticed. If the VM counts as active,
+    /// only its present hosts are considered. The probes that this class has caused don't count, or the hosts would be
+    /// probed in turn forever.
+    private long latestPossibleDeparture(Primitive resource, List<OperationHistory> known) {
         var active = situation.of(resource).active();
         boolean outlivesAgent =
                 TransferMode.of(situation.parameters(resource, Optional.empty())).outlivesAgent();

@@ -108,13 +108,13 @@ public final class OperationDigests {
             HistoryEntry entry,
             boolean rescheduled,
             Optional<String> address) {
-        var now = calculateCached(resource, node, entry, address);
+        var present = calculateCached(resource, node, entry, address);
         // A rescheduled operation must come out as `RESTART`. So the recorded restart digest is
         // replaced by one that never matches, and the full digest stands in if the entry has no
         // restart digest.
         var recordedRestart =
                 rescheduled ? Optional.of(NEVER_EQUAL) : entry.attribute("op-restart-digest");
-        var restart = rescheduled && now.restart.isEmpty() ? Optional.of(now.full) : now.restart;
+        var restart = rescheduled && present.restart.isEmpty() ? Optional.of(present.full) : present.restart;
         if (restart.isPresent()
                 && recordedRestart.isPresent()
                 && !restart.get().matches(recordedRestart.get())) {
@@ -122,9 +122,9 @@ public final class OperationDigests {
         }
         var recorded = entry.attribute("op-digest");
         if (recorded.isEmpty()) return Comparison.UNKNOWN;
-        if (now.full.matches(recorded.get())) return Comparison.SAME;
+        if (present.full.matches(recorded.get())) return Comparison.SAME;
         // As in Pacemaker, a one-time operation with parameters of its own needs a restart.
-        return !entry.interval().isRecurring() && now.content.hasOwnParameters()
+        return !entry.interval().isRecurring() && present.content.hasOwnParameters()
                 ? Comparison.RESTART
                 : Comparison.DIFFERS;
     }
@@ -148,14 +148,15 @@ public final class OperationDigests {
         return fresh;
     }
 
-    /// Returns all digests that the entry would have if its operation were run now, each in both forms.
+    /// Returns all digests that the entry would have if its operation were run now, each in both forms. Only the parameters
+    /// come from the cache, because the cached digests may follow the lists of parameter names in another entry.
     public List<String> expected(Primitive resource, Node node, HistoryEntry entry) {
-        var now =
+        var present =
                 new Calculated(
                         calculateCached(resource, node, entry, /* address= */ Optional.empty())
                                 .content,
                         Optional.of(entry));
-        return Stream.of(now.full(), now.restart.orElse(now.full()), now.secure())
+        return Stream.of(present.full(), present.restart.orElse(present.full()), present.secure())
                 .flatMap(it -> Stream.of(it.current(), it.old()))
                 .toList();
     }
@@ -235,32 +236,32 @@ public final class OperationDigests {
         /// Returns the digest of the parameters that the entry lists in `op-force-restart`, or of all if it has no such
         /// list.
         Either restart(HistoryEntry entry) {
-            var kept = new TreeMap<>(all);
+            var covered = new TreeMap<>(all);
             entry.attribute("op-force-restart")
-                    .ifPresent(names -> kept.keySet().retainAll(words(names)));
-            return ParameterDigest.either(kept);
+                    .ifPresent(names -> covered.keySet().retainAll(words(names)));
+            return ParameterDigest.either(covered);
         }
 
         /// Returns the digest without secrets, in the way in which the entry's version of Pacemaker has calculated it.
         ///
         /// @param full the digest of all parameters, which is usually the result
         Either secure(Optional<HistoryEntry> entry, Either full) {
-            boolean old = hasOldSecureDigest(entry);
+            boolean isOldFormat = hasOldSecureDigest(entry);
             var secrets = secrets(entry);
-            if (!old && Collections.disjoint(secrets, all.keySet())) return full;
-            var kept = new TreeMap<String, String>(old ? oldSecureParameters() : all);
-            secrets.forEach(kept::remove);
-            return kept.equals(all) ? full : ParameterDigest.either(kept);
+            if (!isOldFormat && Collections.disjoint(secrets, all.keySet())) return full;
+            var covered = new TreeMap<String, String>(isOldFormat ? oldSecureParameters() : all);
+            secrets.forEach(covered::remove);
+            return covered.equals(all) ? full : ParameterDigest.either(covered);
         }
 
         /// Old versions ignored the parameters and timeouts of operations, and parameters used only for fencing.
         private Map<String, String> oldSecureParameters() {
-            var kept = new TreeMap<String, String>(parameters());
-            address.ifPresent(it -> kept.put("addr", it));
-            kept.keySet().removeIf(name -> !ParameterDigest.isParameter(name));
+            var covered = new TreeMap<String, String>(parameters());
+            address.ifPresent(it -> covered.put("addr", it));
+            covered.keySet().removeIf(name -> !ParameterDigest.isParameter(name));
             if (resource.isFenceDevice())
-                kept.keySet().removeIf(OperationDigests::isForFencingOnly);
-            return kept;
+                covered.keySet().removeIf(OperationDigests::isForFencingOnly);
+            return covered;
         }
 
         private List<String> secrets(Optional<HistoryEntry> entry) {

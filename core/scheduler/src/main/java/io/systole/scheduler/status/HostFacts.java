@@ -34,7 +34,7 @@ final class HostFacts {
         this.builder = builder;
     }
 
-    /// Call this when it is known which nodes are lost.
+    /// Collects the facts of the hosts. Call this when it is known which nodes are lost.
     void read() {
         for (Node host : builder.inventoryBuilder.nodes())
             if (host.isClusterNode() && builder.of(host).isClean())
@@ -48,28 +48,30 @@ final class HostFacts {
         return vm.isUnique() && !vm.isRemoved() && vm.agent().isLibvirtOrXen();
     }
 
-    private List<Report> about(Primitive vm) {
+    private List<Report> reportsAbout(Primitive vm) {
         return !reports.isEmpty() && canHaveFacts(vm)
                 ? reports.getOrDefault(vm.id(), List.of())
                 : List.of();
     }
 
-    /// Returns the valid reports that the VM runs, at most one for each host, under either policy.
+    /// Returns the valid reports that the VM runs, at most one for each host. Unlike the other facts, these are
+    /// returned under the policy `pacemaker`, too.
     List<RunningReport> running(Primitive vm) {
-        if (about(vm).isEmpty()) return List.of();
+        if (reportsAbout(vm).isEmpty()) return List.of();
         var running = new LinkedHashMap<Node, RunningReport>();
-        for (Report report : about(vm))
+        for (Report report : reportsAbout(vm))
             if (report.fact() instanceof HostFact.Running it
                     && it.isValid(builder.inventoryBuilder.now()))
                 running.putIfAbsent(report.host(), new RunningReport(report.host(), it));
         return List.copyOf(running.values());
     }
 
-    /// Notes the job that keeps the VM from migrating. Call this when it is known where the VM runs.
+    /// Records the disk job that keeps the VM from migrating. A job counts only if the VM's only host reports it, and that
+    /// host can wait. Call this when it is known where the VM runs.
     void readJob(Primitive vm) {
         var inventory = builder.inventoryBuilder;
         if (!inventory.policy().has(Behavior.AWAIT_DISK_JOBS)) return;
-        for (Report report : about(vm))
+        for (Report report : reportsAbout(vm))
             if (report.fact() instanceof HostFact.Busy it
                     && it.isValid(inventory.now())
                     && builder.of(vm).active.equals(List.of(report.host()))
@@ -91,16 +93,16 @@ final class HostFacts {
         if (!builder.inventoryBuilder.policy().has(Behavior.AVOID_UNFIT_HOSTS))
             return UnfitHosts.NONE;
         StartBans bans = startBans(vm);
-        if (about(vm).isEmpty() && bans.isEmpty()) return UnfitHosts.NONE;
+        if (reportsAbout(vm).isEmpty() && bans.isEmpty()) return UnfitHosts.NONE;
         var activity = builder.of(vm);
         List<Node> currentHosts = activity.failed ? List.of() : activity.active;
         if (currentHosts.stream().anyMatch(it -> isForced(vm, it)))
             return new UnfitHosts(/* defects= */ Map.of(), /* areExcluded= */ false, bans);
         var defects = new LinkedHashMap<Node, List<HostFact.Unfit>>();
-        for (Report report : about(vm))
+        for (Report report : reportsAbout(vm))
             if (report.fact() instanceof HostFact.Unfit it
                     && !currentHosts.contains(report.host())
-                    && !runsWithout(vm, it, currentHosts))
+                    && !runsDespite(vm, it, currentHosts))
                 defects.computeIfAbsent(report.host(), _ -> new ArrayList<>()).add(it);
         bans.hosts()
                 .forEach((host, defect) -> {
@@ -124,7 +126,7 @@ final class HostFacts {
         if ((disks.isEmpty() && !isManaged) || !canHaveFacts(vm)) return StartBans.NONE;
         var hosts = new LinkedHashMap<Node, HostFact.Unfit>();
         if (isManaged) {
-            for (Report report : about(vm))
+            for (Report report : reportsAbout(vm))
                 if (report.fact() instanceof HostFact.Unfit it
                         && (it.defect() == HostFact.Defect.DEFINITION_MISSING
                                 || it.defect() == HostFact.Defect.STATE_UNAVAILABLE))
@@ -150,10 +152,10 @@ final class HostFacts {
     }
 
     /// Whether the defect has proved harmless: the host on which the VM runs reports the same defect.
-    private boolean runsWithout(Primitive vm, HostFact.Unfit lacking, List<Node> currentHosts) {
+    private boolean runsDespite(Primitive vm, HostFact.Unfit lacking, List<Node> currentHosts) {
         return lacking.defect().mayBeHarmless()
                 && currentHosts.stream()
-                        .anyMatch(home -> about(vm).contains(new Report(home, lacking)));
+                        .anyMatch(home -> reportsAbout(vm).contains(new Report(home, lacking)));
     }
 
     /// Whether this host has time to keep a VM because of a host fact. It has none while it is evacuated before fencing, or after

@@ -17,7 +17,7 @@ final class RemoteNodeConditions {
 
     /// Decides whether the node is online, by Pacemaker's rules: its connection must be started, and neither the connection
     /// nor the node's VM or container may have failed or stopped. A guest node whose VM has failed, or whose host is lost,
-    /// needs a reset, which is its form of fencing.
+    /// needs a reset, which is its form of fencing. A node that was merely stopped needs none.
     void judge(NodeConditionBuilder node) {
         if (node.node.connection().isEmpty()) {
             node.online = false;
@@ -51,9 +51,10 @@ final class RemoteNodeConditions {
         return !host.online && host.unclean;
     }
 
-    /// Reads the node's state and transient attributes. A node whose connection is unmanaged counts as in maintenance. A
-    /// node with a recorded state is not unclean, unless it needs a reset.
+    /// Reads the node's `node_state` and transient attributes. Because the status has this record of the node, the node
+    /// counts as `seen` and not as unclean, unless it needs a reset. A node whose connection is unmanaged is in maintenance.
     void readAttributes(NodeConditionBuilder node, NodeState state) {
+        // The mode that the node was last told of. The mode that it should have is set below.
         node.recordedMaintenance =
                 LenientParser.atLeast(state.attribute("node_in_maintenance").orElse("0"), 0) != 0;
         if (!node.needsReset) {

@@ -19,10 +19,12 @@ import java.util.Optional;
 /// Decides how long a target is avoided after live migrations to it have failed, separately for each resource and
 /// target.
 ///
-/// The number of failures in a row is encoded in step numbers ([StepNumber]), and so is kept in the history. Two places have the
-/// number: the entries of the migration, and the entry of the probe that follows on the target. The probe's entry remains when
+/// The number of failures in a row is encoded in step numbers ([StepNumber]), and so is kept in the history. The entries
+/// of the migration carry it, and so does the probe that follows on the target, because the probe's entry remains when
 /// another target is tried. A failed operation without the number counts as one failure. An attempt does not count if `systoled`
 /// has aborted it, for other work or on request.
+///
+/// @param status the histories of all nodes
 public record MigrationBackoff(OperationHistories status, InventoryBuilder inventoryBuilder) {
     /// Returns the targets to which the last migration has failed, in natural name order. The end of each backoff is passed
     /// to the inventory, so that the scheduler is called again then. Times in a `long` are epoch seconds, and 0 means
@@ -41,52 +43,66 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
                     all.isEmpty()
                             ? all
                             : all.stream().filter(it -> it.goesTo(target.name().value())).toList();
-            long failedAt = lastFailure(name, target, attempts);
-            if (failedAt <= 0 || lastSuccess(attempts) > failedAt) continue;
-            Optional<HistoryEntry> start = lastStart(name);
-            long started = start.map(HistoryEntry::lastChange).orElse(0L);
-            boolean wasRestarted = started >= failedAt && isPostCopy(resource);
-            // A start after the failure ends the backoff, except under post-copy. There the backoff
-            // begins when that start has ended.
-            if (started > failedAt && !wasRestarted) continue;
-            long since = wasRestarted ? start.orElseThrow().end() : failedAt;
-            Optional<RecordedMigration> latest =
-                    attempts.stream()
-                            .filter(RecordedMigration::hasFailed)
-                            .max(Comparator.comparingLong(it -> it.entry().end()));
-            boolean wasAborted = latest.filter(it -> it.entry().wasAborted()).isPresent();
-            // The number in a step includes its own attempt, which does not count if it was
-            // aborted.
-            int failures =
-                    wasAborted
-                            ? notedFailures(latest.get().entry()) - 1
-                            : failures(name, target, attempts);
-            if (failures <= 0) continue;
-            // An aborted attempt starts no new backoff, and the earlier one had ended when that
-            // attempt began.
-            Instant until =
-                    wasAborted
-                            ? latest.get().entry().began()
-                            : Instant.ofEpochSecond(since).plus(backOff(options, failures));
-            boolean isOver = wasAborted || !inventoryBuilder.now().isBefore(until);
-            if (!isOver) inventoryBuilder.changes().at(until);
-            failed.add(
-                    new AvoidedTarget(
-                            target,
-                            failures,
-                            until,
-                            isOver,
-                            /* hasMigratedSince= */ lastSuccess(all) > failedAt,
-                            wasRestarted,
-                            /* lastFailure= */ latest.filter(_ -> !wasAborted)
-                                    .map(RecordedMigration::entry),
-                            /* lastingError= */ RetainedMigrationError.of(
-                                    inventoryBuilder.cib().root(),
-                                    status,
-                                    name,
-                                    target.name().value())));
+            avoidance(resource, name, target, attempts, all, options).ifPresent(failed::add);
         }
         return List.copyOf(failed);
+    }
+
+    /// Returns the backoff of one target; empty if no migration to it has failed since the last success or start.
+    ///
+    /// @param attempts the recorded migrations to this target
+    /// @param all      the recorded migrations to any target
+    private Optional<AvoidedTarget> avoidance(
+            Primitive resource,
+            String name,
+            Node target,
+            List<RecordedMigration> attempts,
+            List<RecordedMigration> all,
+            MigrationOptions options) {
+        long failedAt = lastFailure(name, target, attempts);
+        if (failedAt <= 0 || lastSuccess(attempts) > failedAt) return Optional.empty();
+        Optional<HistoryEntry> start = lastStart(name);
+        long started = start.map(HistoryEntry::lastChange).orElse(0L);
+        boolean wasRestarted = started >= failedAt && isPostCopy(resource);
+        // A start after the failure ends the backoff, except under post-copy. There the backoff
+        // begins when that start has ended.
+        if (started > failedAt && !wasRestarted) return Optional.empty();
+        long backoffStart = wasRestarted ? start.orElseThrow().end() : failedAt;
+        Optional<RecordedMigration> lastFailed =
+                attempts.stream()
+                        .filter(RecordedMigration::hasFailed)
+                        .max(Comparator.comparingLong(it -> it.entry().end()));
+        boolean wasAborted = lastFailed.filter(it -> it.entry().wasAborted()).isPresent();
+        // The number in a step includes its own attempt, which does not count if it was
+        // aborted.
+        int failures =
+                wasAborted
+                        ? notedFailures(lastFailed.get().entry()) - 1
+                        : failures(name, target, attempts);
+        if (failures <= 0) return Optional.empty();
+        // An aborted attempt starts no new backoff, and the earlier one had ended when that
+        // attempt began.
+        Instant until =
+                wasAborted
+                        ? lastFailed.get().entry().began()
+                        : Instant.ofEpochSecond(backoffStart).plus(backOff(options, failures));
+        boolean isOver = wasAborted || !inventoryBuilder.now().isBefore(until);
+        if (!isOver) inventoryBuilder.changes().at(until);
+        return Optional.of(
+                new AvoidedTarget(
+                        target,
+                        failures,
+                        until,
+                        isOver,
+                        /* hasMigratedSince= */ lastSuccess(all) > failedAt,
+                        wasRestarted,
+                        /* lastFailure= */ lastFailed.filter(_ -> !wasAborted)
+                                .map(RecordedMigration::entry),
+                        /* lastingError= */ RetainedMigrationError.of(
+                                inventoryBuilder.cib().root(),
+                                status,
+                                name,
+                                target.name().value())));
     }
 
     /// Whether the resource migrates with post-copy. A failure of such a migration causes a restart. If that restart ended

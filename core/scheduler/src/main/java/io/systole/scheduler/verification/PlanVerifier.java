@@ -103,7 +103,8 @@ public final class PlanVerifier {
                 .isPresent();
     }
 
-    /// Whether the copy has to stop: without quorum or its ticket, the resource may be started elsewhere at any moment.
+    /// Whether the copy has to stop, whoever needs it: without quorum or its ticket, the resource may be started elsewhere
+    /// at any moment.
     private boolean mustStop(Copy copy) {
         boolean lacksQuorum =
                 !situation.quorate()
@@ -140,10 +141,9 @@ public final class PlanVerifier {
         if (order.precedes(userStop, down)) return false;
         // The user is still on the same node when the step runs.
         boolean sharesNode = copy.node == user.node && !order.precedes(user.departure(), down);
-        boolean isForced =
-                isForRecovery(down)
-                        || (situation.of(copy.node).shuttingDown()
-                                && (!sharesNode || isUnmanagedOrBlocked(user)));
+        boolean isForShutdown =
+                situation.of(copy.node).shuttingDown() && (!sharesNode || isUnmanagedOrBlocked(user));
+        boolean isForced = isForRecovery(down) || isForShutdown;
         // A user that the cluster may not stop would hold up the recovery or shutdown forever.
         if ((isForced || situation.of(user.node).shuttingDown()) && isUnmanagedOrBlocked(user))
             return false;
@@ -246,16 +246,17 @@ public final class PlanVerifier {
         return used.stream().filter(it -> it.node == user.node).toList();
     }
 
-    /// Whether enough copies are surely up while the step runs.
+    /// Whether enough copies are surely up while the step runs. A copy counts if it comes up before the step, or if it is up
+    /// now and goes down only after the step. For a need `TO_START` it is enough that the copy is up now.
     private boolean areReady(List<Copy> used, Requirement need, Step step) {
         int ready = 0;
         for (Copy copy : used) {
-            boolean lasts =
+            boolean isNotTakenDownFirst =
                     need.kind() == Kind.TO_START
                             || copy.down(need.promoted())
                                     .map(down -> order.precedes(Optional.of(step), down))
                                     .orElse(true);
-            if ((copy.isUp(need.promoted()) && lasts)
+            if ((copy.isUp(need.promoted()) && isNotTakenDownFirst)
                     || order.precedes(copy.up(need.promoted()), step)) ready++;
             if (ready >= need.minimum()) return true;
         }
@@ -298,6 +299,7 @@ public final class PlanVerifier {
         boolean needsFencing =
                 situation.inventory().options().fencingEnabled()
                         && copy.resource.options().requires().needsFencing();
-        return !node.isClean() && !(node.unclean() && needsFencing);
+        boolean mustBeFencedFirst = node.unclean() && needsFencing;
+        return !node.isClean() && !mustBeFencedFirst;
     }
 }

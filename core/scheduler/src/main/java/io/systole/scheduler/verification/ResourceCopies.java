@@ -81,9 +81,9 @@ final class ResourceCopies {
             if (!(resource instanceof Primitive primitive)) continue;
             resources.putIfAbsent(name(primitive), primitive);
             var activity = situation.of(primitive);
-            for (Node node : activity.active()) copy(primitive, node, activity.role());
+            for (Node node : activity.active()) obtainCopy(primitive, node, activity.role());
             for (Node node : activity.migration().possibleNodes())
-                copy(primitive, node, Role.STARTED);
+                obtainCopy(primitive, node, Role.STARTED);
         }
         graph.steps().forEach(this::add);
     }
@@ -92,12 +92,12 @@ final class ResourceCopies {
         Optional<String> node = step.target().map(Step.Target::name);
         switch (step.operation()) {
             case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE ->
-                    copy(step, node).ifPresent(it -> it.steps.put(step.operation(), step));
+                    obtainCopy(step, node).ifPresent(it -> it.steps.put(step.operation(), step));
             case Task.MIGRATE_TO ->
-                    copy(step, step.meta("migrate_target"))
+                    obtainCopy(step, step.meta("migrate_target"))
                             .ifPresent(it -> it.arrival = Optional.of(step));
             case Task.MIGRATE_FROM ->
-                    copy(step, step.meta("migrate_source"))
+                    obtainCopy(step, step.meta("migrate_source"))
                             .ifPresent(it -> it.departure = Optional.of(step));
             default -> {
                 if (step.isFencing() && !step.isUnfencing())
@@ -108,14 +108,14 @@ final class ResourceCopies {
 
     /// Returns the copy of the step's resource on the node. A copy that is first named by a step is stopped before the
     /// transition.
-    private Optional<Copy> copy(Step step, Optional<String> node) {
+    private Optional<Copy> obtainCopy(Step step, Optional<String> node) {
         return resourceOf(step)
                 .flatMap(resource ->
-                        node.map(nodes::get).map(it -> copy(resource, it, Role.STOPPED)));
+                        node.map(nodes::get).map(it -> obtainCopy(resource, it, Role.STOPPED)));
     }
 
     /// Returns the copy, and creates it with this role if it is new.
-    private Copy copy(Primitive resource, Node node, Role role) {
+    private Copy obtainCopy(Primitive resource, Node node, Role role) {
         return copies.computeIfAbsent(
                 new Place(name(resource), node),
                 _ -> {

@@ -34,9 +34,9 @@ final class ChangeApplier {
                             it -> it.id().equals(resource),
                             it -> withPair(it, "instance_attributes", name, value));
             case Change.Timeout(var resource, var task, var id, var timeout) -> {
-                var made = Element.of("op", "id", id, "name", task.toString(), "interval", "0");
+                var newOp = Element.of("op", "id", id, "name", task.toString(), "interval", "0");
                 UnaryOperator<Element> set =
-                        all -> TreeEdit.childWithId(all, made, op -> op.with("timeout", timeout));
+                        all -> TreeEdit.childWithId(all, newOp, op -> op.with("timeout", timeout));
                 yield within(
                         root,
                         "resources",
@@ -99,20 +99,11 @@ final class ChangeApplier {
             case Change.Move move -> moved(root, move);
             case Change.CleanUp(var resource, var nodes) -> {
                 Element changed = root;
-                for (NodeName node : nodes)
-                    changed =
-                            state(
-                                    within(
-                                            changed,
-                                            "nodes",
-                                            isNode(node),
-                                            it -> cleaned(it, resource)),
-                                    node,
-                                    it -> cleaned(it, resource));
+                for (NodeName node : nodes) changed = cleanedOnNode(changed, node, resource);
                 yield changed;
             }
             case Change.Attribute(var node, var name, var value) ->
-                    attribute(root, node, name, value);
+                    withNodeAttribute(root, node, name, value);
             case Change.Capacity(var node, var name, var amount) ->
                     within(
                             root,
@@ -168,12 +159,18 @@ final class ChangeApplier {
 
     /// Sets both the permanent and the transient attribute. A transient value would hide the permanent one, and only configured
     /// nodes have permanent ones.
-    private static Element attribute(Element root, NodeName node, String name, String value) {
+    private static Element withNodeAttribute(Element root, NodeName node, String name, String value) {
         UnaryOperator<Element> set = it -> withPair(it, "instance_attributes", name, value);
-        return state(
+        return changeNodeState(
                 within(root, "nodes", isNode(node), set),
                 node,
                 it -> it.changingChild("transient_attributes", set));
+    }
+
+    /// Simulates a clean-up on one node, in both the node's configuration and its status.
+    private static Element cleanedOnNode(Element root, NodeName node, String resource) {
+        UnaryOperator<Element> clean = it -> cleaned(it, resource);
+        return changeNodeState(within(root, "nodes", isNode(node), clean), node, clean);
     }
 
     /// Simulates a clean-up of the resource below this element: removes its failures. A history that ends in a failed
@@ -274,7 +271,7 @@ final class ChangeApplier {
     }
 
     /// Changes the node's `node_state`, if there is one.
-    private static Element state(Element root, NodeName node, UnaryOperator<Element> change) {
+    private static Element changeNodeState(Element root, NodeName node, UnaryOperator<Element> change) {
         return root.changingChild("status", it -> TreeEdit.existingChild(it, isNode(node), change));
     }
 

@@ -41,7 +41,8 @@ final class ConfiguredIds {
         return cib.resources();
     }
 
-    /// Whether Systole's commands start and manage the resource by this name.
+    /// Whether Systole's commands accept this name. They accept a top-level resource other than a fence device, and a member
+    /// of a top-level group, but nothing inside a clone or bundle.
     boolean isOperable(String name) {
         return resources()
                 .top(name)
@@ -74,7 +75,8 @@ final class ConfiguredIds {
         return section("constraints").filter(it -> it.id().equals(id)).findFirst();
     }
 
-    /// Returns the resources in an ordering's sets that wait for an earlier resource.
+    /// Returns the resources in an ordering's sets that wait for an earlier resource. Only the first resource waits for
+    /// none, or the whole first set if that set is not sequential.
     List<String> laterInSets(Element order) {
         var sets = order.children("resource_set").toList();
         if (sets.isEmpty()) return List.of();

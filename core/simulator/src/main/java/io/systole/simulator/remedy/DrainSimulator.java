@@ -26,7 +26,7 @@ final class DrainSimulator {
     private static final int MOST_TRIED = 2_000;
 
     /// @param remaining the resources that can't leave the host
-    /// @param down      the resources that ran before the drain, and do not run after it
+    /// @param down      the resources that ran before the drain, and do not run after it, except fence devices
     private record Drain(Set<String> remaining, Set<String> down) {
         boolean isClean() {
             return remaining.isEmpty() && down.isEmpty();
@@ -41,7 +41,7 @@ final class DrainSimulator {
     /// The result of each host's drain without any remedy.
     private final Map<NodeName, Drain> drainsWithoutRemedy = new HashMap<>();
 
-    private @Nullable Schedule idlePlan;
+    private @Nullable Schedule planAtRest;
 
     DrainSimulator(Schedule original) {
         this.original = original;
@@ -70,33 +70,30 @@ final class DrainSimulator {
         return Stream.concat(likely.stream().filter(hosts::contains), hosts.stream())
                 .distinct()
                 .limit(mostHosts)
-                .anyMatch(host -> isWorse(drain(changed, host), host, mayHold));
+                .anyMatch(host -> isWorse(simulateDrain(changed, host), host, mayHold));
     }
 
     /// Compares a drain with the remedy to the same drain without it. A drain that was blocked anyway can't get worse. Any
     /// other is worse if a running resource now blocks it, or if it leaves more resources down.
     private boolean isWorse(Drain withRemedy, NodeName host, boolean mayHold) {
         if (withRemedy.isClean()) return false;
-        Drain before = drainsWithoutRemedy.computeIfAbsent(host, _ -> drain(idlePlan(), host));
-        Set<String> running = active(idlePlan(), _ -> true);
+        Drain before = drainsWithoutRemedy.computeIfAbsent(host, _ -> simulateDrain(planAtRest(), host));
+        Set<String> running = active(planAtRest(), _ -> true);
         // A resource on a lost host is down whatever the remedy does.
-        Set<String> reachable = active(idlePlan(), it -> !idlePlan().explanation().isLost(it));
-        // A running resource stays on the host. That is acceptable if the remedy is meant to hold,
-        // and holds a resource that the drain would otherwise leave down.
-        boolean blocks =
-                !Collections.disjoint(withRemedy.remaining(), running)
-                        && !(mayHold
-                                && !Collections.disjoint(before.down(), withRemedy.remaining()));
-        return before.remaining().isEmpty()
-                && (blocks
-                        || withRemedy.down().stream().filter(reachable::contains).count()
-                                > before.down().size());
+        Set<String> reachable = active(planAtRest(), it -> !planAtRest().explanation().isLost(it));
+        boolean wasBlocked = !before.remaining().isEmpty();
+        boolean isBlocked = !Collections.disjoint(withRemedy.remaining(), running);
+        // The remedy is meant to hold, and holds a resource that the drain would otherwise leave down.
+        boolean isBlockIntended = mayHold && !Collections.disjoint(before.down(), withRemedy.remaining());
+        boolean leavesMoreDown =
+                withRemedy.down().stream().filter(reachable::contains).count() > before.down().size();
+        return !wasBlocked && ((isBlocked && !isBlockIntended) || leavesMoreDown);
     }
 
     /// Returns the plan of the cluster at rest, without any remedy.
-    private Schedule idlePlan() {
-        if (idlePlan == null) idlePlan = new TransitionForecast(original).last();
-        return idlePlan;
+    private Schedule planAtRest() {
+        if (planAtRest == null) planAtRest = new TransitionForecast(original).last();
+        return planAtRest;
     }
 
     /// Returns the first plan for the drain of this host, with all other drains ended.
@@ -108,7 +105,7 @@ final class DrainSimulator {
         return cluster.with(Simulation.modified(cluster.cib(), events, cluster.now())).schedule();
     }
 
-    private Drain drain(Schedule cluster, NodeName host) {
+    private Drain simulateDrain(Schedule cluster, NodeName host) {
         Schedule first = plan(cluster.input(), host);
         Drain drain = result(cluster, first, host);
         // What the first transition leaves behind or down may be resolved by a later one.

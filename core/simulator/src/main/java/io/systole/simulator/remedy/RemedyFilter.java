@@ -56,11 +56,11 @@ final class RemedyFilter {
         for (RemedySimulator cluster : List.of(whatIf, present))
             if (breaksConstraint(cluster, step) || fences(cluster, step)) return Optional.empty();
         var result = goal.outcomes(whatIf.of(step).schedule().explanation());
-        // The drains of the hosts are simulated with the step, unless it only returns hosts to
-        // service or cleans up fence devices.
-        boolean needsDrains =
+        // A step that only returns hosts to service or cleans up fence devices is taken as
+        // harmless for drains. For any other step the drains are simulated.
+        boolean mayWorsenDrains =
                 !step.stream().allMatch(it -> it.returnsHost() || cleansFenceDevice(it));
-        if (needsDrains
+        if (mayWorsenDrains
                 && present.drains()
                         .worsens(
                                 present.of(step).schedule(),
@@ -71,7 +71,7 @@ final class RemedyFilter {
                         goal,
                         step,
                         consequences(
-                                step, result, needsDrains ? present.drains().untriedHosts() : 0)));
+                                step, result, mayWorsenDrains ? present.drains().untriedHosts() : 0)));
     }
 
     private boolean cleansFenceDevice(Remedy remedy) {
@@ -119,15 +119,15 @@ final class RemedyFilter {
     private Consequences consequences(List<Remedy> step, List<Outcome> result, int untriedHosts) {
         List<Outcome> interrupted = present.interrupted(step);
         var names = interrupted.stream().map(Outcome::name).toList();
-        var later =
+        var interruptedInWhatIf =
                 whatIf.interrupted(step).stream().filter(it -> !names.contains(it.name())).toList();
-        var besides =
+        var otherChanges =
                 whatIf.changes(step).stream()
                         .filter(it ->
                                 !result.contains(it)
                                         && !interrupted.contains(it)
-                                        && !later.contains(it))
+                                        && !interruptedInWhatIf.contains(it))
                         .toList();
-        return new Consequences(result, besides, interrupted, later, untriedHosts);
+        return new Consequences(result, otherChanges, interrupted, interruptedInWhatIf, untriedHosts);
     }
 }

@@ -23,7 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The part of the root helper that answers the requests about copies of definitions, through a [CopyExchange].
-/// [HelperRequest] describes each request and its answer. A line that begins with `* ` is a message, and no report.
+/// [HelperRequest] describes each request and its answer. Most answers have one line for each copy. A line that
+/// begins with `* ` is a message instead, such as an error.
 ///
 /// @param hosts given this host's name, returns its access to all hosts
 record CopyRequests(
@@ -63,16 +64,18 @@ record CopyRequests(
         return disks.stream().map(it -> OutdatedDisk.format(List.of(it))).toList();
     }
 
+    /// Writes the next version of a definition, with the disk images that the running guest uses. The answer is that
+    /// version, followed by the hosts that still lack it.
     List<String> follow(HelperRequest.Follow request, ConfiguredVms cluster) throws IOException {
         List<NodeName> others = cluster.nodes(request.hosts());
         Guest vm = cluster.vm(request.vm());
-        Definition guest =
+        Definition runningXml =
                 guests.last(drivers.find(vm).domain())
                         .orElseThrow(
                                 () -> new IOException("the guest has not been seen here lately"))
                         .xml();
         var written =
-                exchange(cluster).follow(vm, request.current(), guest, request.devices(), others);
+                exchange(cluster).follow(vm, request.current(), runningXml, request.devices(), others);
         return Stream.concat(
                         Stream.of(written.version().format()),
                         written.lacking().stream().map(NodeName::value))

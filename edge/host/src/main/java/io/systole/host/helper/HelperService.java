@@ -54,6 +54,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The root helper's request handler, which carries out each [HelperRequest] of `systoled`. Thread-safe.
+///
+/// The helper reads the cluster's configuration itself, and caches it. Some requests carry a *token*, a hash of the
+/// configuration as `systoled` sees it. If the token differs from the last one, the helper reads the configuration again.
 public final class HelperService implements RootHelper {
     /// How long a request without a token may use the cached configuration after a request with a token has confirmed it.
     private static final Duration RECENT = Duration.ofSeconds(5);
@@ -73,8 +76,8 @@ public final class HelperService implements RootHelper {
     private final GuestInspector inspector;
     private final CopyRequests copies;
 
-    /// The kinds of [AboutFiles] that are in progress.
-    private final Set<Class<?>> busy = ConcurrentHashMap.newKeySet();
+    /// The classes of the [AboutFiles] requests that are in progress.
+    private final Set<Class<?>> runningFileRequests = ConcurrentHashMap.newKeySet();
 
     /// The cached configuration. `token` is the hash that `systoled` gave for it, and `confirmed` is when a request last
     /// brought a token.
@@ -136,14 +139,14 @@ public final class HelperService implements RootHelper {
                         request instanceof WithToken it
                                 ? Optional.of(it.token())
                                 : Optional.empty());
-        if (request instanceof AboutFiles && !busy.add(request.getClass()))
+        if (request instanceof AboutFiles && !runningFileRequests.add(request.getClass()))
             throw new IOException(
                     HostSlowness.now()
                             .explain("an earlier request has not ended", "a mount may hang"));
         try {
             return answer(request, cluster);
         } finally {
-            busy.remove(request.getClass());
+            runningFileRequests.remove(request.getClass());
         }
     }
 
@@ -202,16 +205,16 @@ public final class HelperService implements RootHelper {
 
     /// Returns the cluster's configuration, and reads it again if the cached one may be outdated.
     ///
-    /// @param requestToken the caller's hash of the configuration (`ConfigurationToken`), if the request has one
+    /// @param requestToken empty if the request has no token; then the cache is valid for the time [#RECENT]
     private synchronized ConfiguredVms refreshConfiguration(Optional<String> requestToken)
             throws ToolException {
         Instant now = Instant.now();
-        boolean isValid =
+        boolean isCacheValid =
                 requestToken
                         .map(token::equals)
                         .orElseGet(
                                 () -> Duration.between(confirmed, now).abs().compareTo(RECENT) < 0);
-        if (configured == null || !isValid) {
+        if (configured == null || !isCacheValid) {
             var tools = new PacemakerTools(programs);
             configured =
                     new ConfiguredVms(

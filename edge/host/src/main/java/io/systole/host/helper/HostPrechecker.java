@@ -44,7 +44,7 @@ final class HostPrechecker {
     private final LibvirtHook hook;
     private final StorageResources.OnHost storage;
 
-    /// The files that start guests at boot, by driver and domain name.
+    /// The files that start guests at boot, by driver and domain name. They are read once, before the VMs are checked.
     private final Map<GuestDriver, Map<String, Path>> autostarts = new HashMap<>();
 
     HostPrechecker(
@@ -115,12 +115,12 @@ final class HostPrechecker {
 
     /// Checks one VM: its definition and files, and what the hypervisor keeps for its domain.
     private List<PrecheckResult> check(Guest vm, boolean isRunning) throws IOException {
-        Optional<LocalDefinitions.Entry> copy = definitions.of(vm);
-        if (copy.isEmpty()) return List.of(DefinitionPrecheck.missing(vm));
+        Optional<LocalDefinitions.Entry> definitionFile = definitions.of(vm);
+        if (definitionFile.isEmpty()) return List.of(DefinitionPrecheck.missing(vm));
         String id = vm.resource();
-        LocalVm local = drivers.find(vm, copy);
+        LocalVm local = drivers.find(vm, definitionFile);
         String domain = local.domain();
-        var results = new ArrayList<>(copy.get().check().run(vm, files));
+        var results = new ArrayList<>(definitionFile.get().check().run(vm, files));
         GuestDriver.DomainFiles hypervisorFiles = local.driver().files(domain);
         // If libvirt has its own definition of a VM that runs elsewhere, a backup tool on this host
         // takes the guest for shut off. The file does not count if the cluster uses it as the
@@ -146,12 +146,13 @@ final class HostPrechecker {
                 .ifPresent(definition -> {
                     var risks = new DefinitionRisks(id, definition, storage);
                     if (isRunning) results.addAll(risks.ofRunning(it -> cluster.needs(id, it)));
-                    results.addAll(
-                            risks.ofState(
-                                    guests.last(domain)
-                                            .filter(_ -> isRunning)
-                                            .map(LibvirtGuests.RunningDomain::xml)
-                                            .orElse(definition)));
+                    // A running guest's own XML shows which state files it really uses.
+                    Definition inEffect =
+                            guests.last(domain)
+                                    .filter(_ -> isRunning)
+                                    .map(LibvirtGuests.RunningDomain::xml)
+                                    .orElse(definition);
+                    results.addAll(risks.ofState(inEffect));
                 });
         return results;
     }

@@ -41,6 +41,7 @@ final class StateSaver {
             Instant at,
             Optional<Found> former,
             CompletableFuture<Optional<Found>> result) {
+        /// Returns the problem that the latest finished save has met, if any.
         Optional<Found> finding() {
             return result.getNow(former);
         }
@@ -107,8 +108,8 @@ final class StateSaver {
             // than that of the copies.
             if (!keeper.saveRunning(guest, copy))
                 return Optional.of(new Found(vm, Kind.STATE_NOT_RESTORED, ""));
-            // The hook finds the state copy in the guest's own XML, so that must match the
-            // definition.
+            // The hook looks up the state copy in the running domain's metadata. If that differs
+            // from the definition, `note` writes the definition's copy there.
             if (!guest.stateCopy().equals(definition.stateCopy()))
                 guests.note(definition.hypervisor(), guest.name(), copy);
             return Optional.empty();

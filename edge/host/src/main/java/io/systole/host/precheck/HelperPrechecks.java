@@ -71,11 +71,12 @@ record HelperPrechecks(RootHelper helper) {
         for (NodeName target : targets) {
             String[] words =
                     answers.getOrDefault(target.value(), new String[] {"untested", "", failure});
-            if (words[0].equals("reachable")) continue;
+            String outcome = words[0];
+            if (outcome.equals("reachable")) continue;
             String text = words[2].strip().replaceFirst("^error: ", "");
             for (Guest guest : alike)
                 results.add(
-                        words[0].equals("unreachable")
+                        outcome.equals("unreachable")
                                 ? new PrecheckResult.Unreachable(guest.resource(), target, text)
                                 : new PrecheckResult.Unchecked(
                                         guest.resource(),

@@ -97,6 +97,8 @@ public final class PrecheckRunner {
     private final Consumer<String> log;
 
     private Subjects subjects = new Subjects(List.of(), List.of(), List.of(), List.of(), Set.of());
+
+    /// All libvirt and Xen VMs of the cluster, whether they run or not.
     private List<DefectFinder.Vm> vms = List.of();
 
     // What the last report was made from. A difference makes a new report due.
@@ -143,12 +145,12 @@ public final class PrecheckRunner {
 
     /// Call this periodically while the CIB is up to date.
     public void update() {
-        Snapshot now = cluster.get();
+        Snapshot snapshot = cluster.get();
         try {
-            if (!CibValues.hasJoined(now.document(), host)) forget();
+            if (!CibValues.hasJoined(snapshot.document(), host)) forget();
             else
                 update(
-                        now,
+                        snapshot,
                         PrecheckReport.highestRequest(tools.reports(HostSignals.CHECK_REQUEST)));
         } catch (ToolException | IOException failure) {
             status.failed(
@@ -163,61 +165,61 @@ public final class PrecheckRunner {
     /// results for the files have changed.
     ///
     /// @param request the highest number with which any host has requested new prechecks
-    private void update(Snapshot now, long request) throws ToolException, IOException {
+    private void update(Snapshot snapshot, long request) throws ToolException, IOException {
         Duration interval = hasHelperFailed ? AFTER_A_CHANGE : INTERVAL;
         boolean isReportDue =
                 published
                                 .filter(it ->
-                                        it.request() == request && isWithin(interval, it.at(), now))
+                                        it.request() == request && isWithin(interval, it.at(), snapshot))
                                 .isEmpty()
                         || !further.latest().equals(reportedFindings);
-        boolean areFilesDue = facts.isCheckDue(now);
+        boolean areFilesDue = facts.isCheckDue(snapshot);
         if (!isReportDue && !areFilesDue) return;
-        if (now.document() != subjectsCib || !isWithin(INTERVAL, subjectsAt, now)) {
-            vms = DefectFinder.Vm.all(now, host);
-            subjects = subjects(now);
-            subjectsCib = now.document();
-            subjectsAt = now.now();
+        if (snapshot.document() != subjectsCib || !isWithin(INTERVAL, subjectsAt, snapshot)) {
+            vms = DefectFinder.Vm.all(snapshot, host);
+            subjects = subjects(snapshot);
+            subjectsCib = snapshot.document();
+            subjectsAt = snapshot.now();
         }
         boolean isRecent =
-                published.filter(it -> isWithin(AFTER_A_CHANGE, it.at(), now)).isPresent();
+                published.filter(it -> isWithin(AFTER_A_CHANGE, it.at(), snapshot)).isPresent();
         if (isReportDue || (!isRecent && !subjects.equals(reportedSubjects)))
-            checkAndPublish(now, request);
+            checkAndPublish(snapshot, request);
         else {
             // Only the files are due. A changed result is reported at once, unless the VMs or hosts
             // have changed too: then the report waits for AFTER_A_CHANGE.
-            List<PrecheckResult> files = checkFilesAndUpdateFacts(now);
+            List<PrecheckResult> files = checkFilesAndUpdateFacts(snapshot);
             if (subjects.equals(reportedSubjects) && !files.equals(reportedFiles))
-                checkAndPublish(now, request);
+                checkAndPublish(snapshot, request);
         }
     }
 
     /// Runs all prechecks, and publishes the report. If the connection tests are slow, a first report goes out without
     /// them.
-    private void checkAndPublish(Snapshot now, long request) throws ToolException, IOException {
+    private void checkAndPublish(Snapshot snapshot, long request) throws ToolException, IOException {
         var tests = testConnections();
         further.refresh();
         reportedFindings = further.latest();
-        List<PrecheckResult> files = checkFilesAndUpdateFacts(now);
+        List<PrecheckResult> files = checkFilesAndUpdateFacts(snapshot);
         reportedSubjects = subjects;
         reportedFiles = files;
         tests.copy()
                 .completeOnTimeout(List.of(), CONNECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
-        if (!tests.isDone()) publish(now, request, files, pendingConnections());
+        if (!tests.isDone()) publish(snapshot, request, files, pendingConnections());
         connections = tests.join();
-        logMissed(publish(now, request, files, connections));
+        logMissed(publish(snapshot, request, files, connections));
         if (!hasHelperFailed) status.succeeded();
     }
 
     /// Publishes a report, and returns it as the other hosts will read it: a long one is truncated.
     private PrecheckReport publish(
-            Snapshot now, long request, List<PrecheckResult> files, List<PrecheckResult> tested)
+            Snapshot snapshot, long request, List<PrecheckResult> files, List<PrecheckResult> tested)
             throws ToolException, IOException {
         var results = new ArrayList<>(files);
         results.addAll(tested);
         results.addAll(reportedFindings);
-        var report = new PrecheckReport(now.now(), request, bootId(), results);
+        var report = new PrecheckReport(snapshot.now(), request, bootId(), results);
         tools.publish(PrecheckReport.TYPE, report);
         // The first report withdraws the signal that the former run of the daemon has ended.
         if (published.isEmpty() && tools.reports(HostSignals.ENDED).containsKey(host))
@@ -248,21 +250,21 @@ public final class PrecheckRunner {
         return kernel + "+" + stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[START_TIME];
     }
 
-    private static boolean isWithin(Duration time, Instant since, Snapshot now) {
-        return Duration.between(since, now.now()).abs().compareTo(time) < 0;
+    private static boolean isWithin(Duration time, Instant since, Snapshot snapshot) {
+        return Duration.between(since, snapshot.now()).abs().compareTo(time) < 0;
     }
 
-    private Subjects subjects(Snapshot now) {
-        List<Guest> guests = PrecheckPolicy.guests(now, host);
+    private Subjects subjects(Snapshot snapshot) {
+        List<Guest> guests = PrecheckPolicy.guests(snapshot, host);
         List<Guest> all = vms.stream().map(DefectFinder.Vm::guest).toList();
         return new Subjects(
                 guests,
-                PrecheckPolicy.checkable(all, now, host),
-                PrecheckPolicy.local(guests, now, host),
-                now.clusterNodes().stream()
-                        .filter(it -> !it.equals(host) && CibValues.isOnline(now.document(), it))
+                PrecheckPolicy.checkable(all, snapshot, host),
+                PrecheckPolicy.local(guests, snapshot, host),
+                snapshot.clusterNodes().stream()
+                        .filter(it -> !it.equals(host) && CibValues.isOnline(snapshot.document(), it))
                         .toList(),
-                PrecheckPolicy.local(all, now, host).stream()
+                PrecheckPolicy.local(all, snapshot, host).stream()
                         .map(Guest::resource)
                         .collect(Collectors.toSet()));
     }
@@ -298,22 +300,27 @@ public final class PrecheckRunner {
 
     /// Checks the files. The host facts are published first, so that the scheduler has them before a command that has requested
     /// the prechecks sees the report.
-    private List<PrecheckResult> checkFilesAndUpdateFacts(Snapshot now) throws ToolException {
+    private List<PrecheckResult> checkFilesAndUpdateFacts(Snapshot snapshot) throws ToolException {
         var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
+        // The other hosts' results are an input of the facts, too.
         if (!vms.isEmpty())
             tools.reports(PrecheckReport.TYPE)
                     .forEach((other, it) -> results.put(other, it.results()));
-        results.put(host, checkFiles(now));
+        results.put(host, checkFiles(snapshot));
         // This publishes the facts. A new defect counts only when two checks in a row have found
         // it.
-        boolean needsConfirmation = facts.checked(now, vms, results);
+        boolean needsConfirmation = facts.checked(snapshot, vms, results);
         if (needsConfirmation) {
-            results.put(host, checkFiles(now));
+            results.put(host, checkFiles(snapshot));
             facts.checked(cluster.get(), vms, results);
         }
-        // Also report the running VMs whose definitions Systole could manage, but does not.
-        var notes = DefinitionNotes.all(now.document());
-        var own = new ArrayList<>(results.getOrDefault(host, List.of()));
+        return withUnmanagedDefinitions(results.getOrDefault(host, List.of()), snapshot);
+    }
+
+    /// Adds a finding for each VM running here whose definition Systole could manage, but does not.
+    private List<PrecheckResult> withUnmanagedDefinitions(List<PrecheckResult> results, Snapshot snapshot) {
+        var notes = DefinitionNotes.all(snapshot.document());
+        var own = new ArrayList<>(results);
 
         for (Guest vm : subjects.files())
             if (subjects.running().contains(vm.resource())

@@ -136,7 +136,7 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
                     return new Moves(
                             from,
                             until,
-                            cibAt(from).map(HistoryRoutes::places).orElse(Map.of()),
+                            cibAt(from).map(HistoryRoutes::hostsByResource).orElse(Map.of()),
                             history.decisions().stream()
                                     .flatMap(decision -> Decision.of(decision).moves().stream())
                                     .toList(),
@@ -147,13 +147,13 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
     }
 
     /// Returns the host of each running resource. Clones are left out, because they have no single host.
-    private static Map<String, NodeName> places(Element document) {
-        var places = new TreeMap<String, NodeName>();
+    private static Map<String, NodeName> hostsByResource(Element document) {
+        var hostsByResource = new TreeMap<String, NodeName>();
         var single = CibReader.fromTree(document).resources().unclonedPrimitives();
         for (NodeName host : CibValues.hosts(document).keySet())
             for (String resource : ActiveOnHost.on(document, host))
-                if (single.contains(resource)) places.putIfAbsent(resource, host);
-        return places;
+                if (single.contains(resource)) hostsByResource.putIfAbsent(resource, host);
+        return hostsByResource;
     }
 
     // ---- Decisions.

@@ -27,14 +27,15 @@ import java.util.function.Function;
 
 /// The API routes that begin, show and control a maintenance run, in which one host after the other is drained and refilled.
 ///
+/// @param changes  submits requests to the cluster, and checks their plans
 /// @param operated returns the cluster as a certain user operates it
 record MaintenanceRoutes(
         ClusterFeed feed, RequestSubmitter changes, Function<User, OperatedCluster> operated) {
     private static final String PATH = "/v1/maintenance";
     private static final String ACCEPT = "acceptOutages";
 
-    /// The options of a run that begins or resumes here: no reboots, no work command, and no `systole` command that drives
-    /// it.
+    /// The options that are stored with a plan accepted through the API: no reboots, no work command, and no `systole`
+    /// command that drives the run.
     private static final RunOptions NO_OPTIONS =
             new RunOptions(/* reboots= */ false, /* hasWork= */ false, /* hasCommand= */ false);
 
@@ -112,7 +113,7 @@ record MaintenanceRoutes(
                         PATH,
                         Run.class,
                         "The present maintenance run, or else the last one",
-                        call -> Data.of(Run.of(present(call)))),
+                        call -> Data.of(Run.of(snapshotWithReports(call)))),
                 Route.get(
                         PATH + "/command",
                         Command.class,
@@ -147,7 +148,7 @@ record MaintenanceRoutes(
         return operated.apply(call.user()).cluster();
     }
 
-    private Snapshot present(ApiRequest call) {
+    private Snapshot snapshotWithReports(ApiRequest call) {
         return feed.present().with(cluster(call).reports());
     }
 
@@ -162,7 +163,7 @@ record MaintenanceRoutes(
         if (hosts.isEmpty())
             throw Refusal.of(422, "No host", "'hosts' is empty.", "Name at least one host.");
         RunPlan plan = changes.checkRun(call, hosts);
-        request(
+        changeRun(
                 call,
                 "run " + String.join(" ", wanted.hosts()),
                 requests ->
@@ -172,12 +173,13 @@ record MaintenanceRoutes(
         return new Accepted(PATH);
     }
 
+    /// Resumes a paused run. With `acceptOutages` the rest of the run is planned again, and its interruptions are accepted.
     private ApiResponse resume(ApiRequest call) throws InterruptedException {
         Optional<RunPlan> accepted =
                 call.isSet(ACCEPT)
-                        ? Optional.of(changes.planRest(present(call)))
+                        ? Optional.of(changes.planRest(snapshotWithReports(call)))
                         : Optional.empty();
-        request(
+        changeRun(
                 call,
                 "resume",
                 it -> accepted.map(plan -> it.resume(plan, NO_OPTIONS)).orElseGet(it::resume));
@@ -194,13 +196,13 @@ record MaintenanceRoutes(
                 PATH + "/" + word,
                 summary,
                 call -> {
-                    request(call, word, request);
+                    changeRun(call, word, request);
                     return new Accepted(PATH);
                 });
     }
 
     /// Changes the run or throws a [Refusal], and logs the change as the equivalent `systole maintenance` command.
-    private void request(
+    private void changeRun(
             ApiRequest call,
             String arguments,
             Function<MaintenanceRequests, Optional<String>> request) {
@@ -209,14 +211,15 @@ record MaintenanceRoutes(
         RequestSubmitter.log(call, "systole maintenance " + arguments);
     }
 
-    /// Ends the work on the current host by undraining it. The run continues when the host is back in service.
+    /// Ends the work on the current host by undraining it, so that its VMs return and the run continues. This is refused if
+    /// the run asks for a reboot that has not happened.
     private ApiResponse worked(ApiRequest call) throws InterruptedException {
         Optional<NodeName> host =
                 MaintenanceRun.of(feed.present().document()).entrySet().stream()
                         .filter(it -> it.getValue() == State.WORKING)
                         .map(it -> it.getKey())
                         .findFirst();
-        Snapshot now = present(call);
+        Snapshot now = snapshotWithReports(call);
         RequestSubmitter.check(
                 host.filter(it -> RunOptions.lacksReboot(now, it))
                         .map(it ->

@@ -60,10 +60,10 @@ public record LocalServer(Path socket) {
     private byte[] get(String path, long seconds) throws IOException {
         // ISO 8859-1 maps each byte to one character, so a binary body survives the conversion.
         String answer = new String(exchange(path, seconds), StandardCharsets.ISO_8859_1);
-        int end = answer.indexOf("\r\n\r\n");
-        if (end < 0) throw new IOException("systoled gave no answer");
-        byte[] body = answer.substring(end + 4).getBytes(StandardCharsets.ISO_8859_1);
-        var length = CONTENT_LENGTH.matcher(answer).region(0, end);
+        int headerEnd = answer.indexOf("\r\n\r\n");
+        if (headerEnd < 0) throw new IOException("systoled gave no answer");
+        byte[] body = answer.substring(headerEnd + 4).getBytes(StandardCharsets.ISO_8859_1);
+        var length = CONTENT_LENGTH.matcher(answer).region(0, headerEnd);
         if (length.find() && Long.parseLong(length.group(1)) != body.length)
             throw new IOException("the answer of systoled is incomplete");
         return switch (answer.split(" ", 3)[1]) {
@@ -84,7 +84,7 @@ public record LocalServer(Path socket) {
     private byte[] exchange(String path, long seconds) throws IOException {
         try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS)
-                    .execute(() -> giveUp(channel));
+                    .execute(() -> closeAfterTimeout(channel));
             Channels.newOutputStream(channel)
                     .write(
                             ("GET " + path + " HTTP/1.0\r\nHost: localhost\r\n\r\n")
@@ -93,7 +93,7 @@ public record LocalServer(Path socket) {
         }
     }
 
-    private static void giveUp(SocketChannel channel) {
+    private static void closeAfterTimeout(SocketChannel channel) {
         try {
             channel.close();
         } catch (IOException gone) {

@@ -105,7 +105,7 @@ public final class Handover {
                     Reason.NOT_INSTALLED,
                     "Pacemaker is not installed on this host. If it is, in an unusual place, name its scheduler daemon in"
                             + " /etc/default/systole: PACEMAKER_SCHEDULERD=PATH");
-        Optional<SchedulerStatus> before = beginIfRunning(approval);
+        Optional<SchedulerStatus> before = finishInterruptedExchangeIfRunning(approval);
         if (before.isEmpty()) {
             if (approval == Approval.PLAN_ONLY)
                 return new Planned(NOT_RUNNING, /* needsConsent= */ false);
@@ -121,7 +121,7 @@ public final class Handover {
                 && host.filter(HostScheduler::isSystole).isPresent())
             return new Done("Systole decides on %s already.".formatted(here));
         var objection =
-                review(
+                reviewForecast(
                         forecaster.forecast(STOCK, new PlanSource.Systole(before.get().policy())),
                         approval);
         if (objection.isPresent()) return objection.get();
@@ -158,17 +158,17 @@ public final class Handover {
 
     /// Makes Pacemaker's own scheduler the scheduler of this host.
     ///
-    /// Under `continuity`, `--yes` is the usual way to leave the policy. So the option allows resetting the policy and probing
-    /// resources again, but not an outage.
+    /// Pacemaker's scheduler does not know `continuity`, so under that policy `--yes` is required. Because the option is
+    /// routine here, it allows only resetting the policy and probing resources again, and no outage.
     public HandoverResult useStock(Approval approval) throws ToolException {
         Program program = local.program();
-        Optional<SchedulerStatus> before = beginIfRunning(approval);
+        Optional<SchedulerStatus> before = finishInterruptedExchangeIfRunning(approval);
         String here = before.isPresent() ? cluster.thisNode() : "";
-        boolean isRunning =
+        boolean runsSystole =
                 before.flatMap(status -> status.host(here))
                         .filter(HostScheduler::isSystole)
                         .isPresent();
-        if (program != Program.SYSTOLE && !isRunning)
+        if (program != Program.SYSTOLE && !runsSystole)
             return new Done("Pacemaker's own scheduler is the one of this host already.");
         if (before.isEmpty()) {
             if (approval == Approval.PLAN_ONLY)
@@ -188,11 +188,11 @@ public final class Handover {
                       2. systole scheduler use stock           on each host, the DC last
                     `systole scheduler use stock --yes` does both for this host.\
                     """);
-        mayHaveChanged |= isContinuity && approval == Approval.GIVEN;
-        var objection =
-                isContinuity && approval == Approval.GIVEN
-                        ? new ContinuityExit(cluster, forecaster, waiting, progress).prepare()
-                        : review(
+        // The preparation for leaving the policy may already change the cluster.
+        boolean leavesContinuity = isContinuity && approval == Approval.GIVEN;
+        mayHaveChanged |= leavesContinuity;
+        var objection = leavesContinuity ? new ContinuityExit(cluster, forecaster, waiting, progress).prepare()
+                        : reviewForecast(
                                 forecaster.forecast(
                                         new PlanSource.Systole(before.get().policy()), STOCK),
                                 approval);
@@ -211,7 +211,7 @@ public final class Handover {
 
     /// Replaces the Systole that runs on this host with the installed version.
     public HandoverResult restart(Approval approval) throws ToolException {
-        SchedulerStatus before = begin(approval);
+        SchedulerStatus before = finishInterruptedExchange(approval);
         String here = cluster.thisNode();
         if (local.program() != Program.SYSTOLE)
             return new Refused(
@@ -221,12 +221,13 @@ public final class Handover {
         HandoverForecast forecast =
                 forecaster.forecast(running, new PlanSource.Systole(before.policy()));
         // Restarting the DC's scheduler makes another host DC, whose scheduler may be Pacemaker's.
+        // So if Systole's plan is harmless, Pacemaker's plan must be harmless, too.
         boolean mayStockTakeOver =
                 before.host(here).filter(HostScheduler::isDc).isPresent()
                         && !before.stockHosts().isEmpty();
         if (mayStockTakeOver && !forecast.needsConsent())
             forecast = forecaster.forecast(running, STOCK);
-        var objection = review(forecast, approval);
+        var objection = reviewForecast(forecast, approval);
         if (objection.isPresent()) return objection.get();
         beginExchange(here);
         return local.restart()
@@ -253,7 +254,7 @@ public final class Handover {
 
     /// Sets the policy of the whole cluster. With [Approval#GIVEN] it does so even if a host is offline.
     public HandoverResult usePolicy(Policy policy, Approval approval) throws ToolException {
-        SchedulerStatus before = begin(approval);
+        SchedulerStatus before = finishInterruptedExchange(approval);
         boolean isSet = before.policy() == policy;
         // Check even if the policy is set already: a host with the stock scheduler may have joined
         // since.
@@ -265,7 +266,7 @@ public final class Handover {
         }
         if (isSet) return new Done("The policy is %s already.".formatted(policy));
         var objection =
-                review(
+                reviewForecast(
                         forecaster.forecast(
                                 new PlanSource.Systole(before.policy()),
                                 new PlanSource.Systole(policy)),
@@ -296,7 +297,7 @@ public final class Handover {
 
     /// Returns the result if the command must end here: for `--plan`, or for lack of consent. Otherwise reports the
     /// forecast as progress.
-    private Optional<HandoverResult> review(HandoverForecast forecast, Approval approval) {
+    private Optional<HandoverResult> reviewForecast(HandoverForecast forecast, Approval approval) {
         if (approval == Approval.PLAN_ONLY)
             return Optional.of(new Planned(forecast.text(), forecast.needsConsent()));
         if (approval == Approval.IF_HARMLESS && forecast.needsConsent())
@@ -342,8 +343,8 @@ public final class Handover {
                         .formatted(scheduler, String.join(", ", others));
     }
 
-    /// Completes an interrupted exchange, if any, and returns the status.
-    private SchedulerStatus begin(Approval approval) throws ToolException {
+    /// Completes an interrupted exchange, if any, and returns the status. With `--plan` the exchange is only reported.
+    private SchedulerStatus finishInterruptedExchange(Approval approval) throws ToolException {
         SchedulerStatus status = status();
         if (status.exchange().isEmpty()) return status;
         progress.accept(status.exchange().get().sentence() + " That comes first.");
@@ -353,10 +354,10 @@ public final class Handover {
         return status();
     }
 
-    /// Like [#begin], but returns empty if Pacemaker does not run on this host.
-    private Optional<SchedulerStatus> beginIfRunning(Approval approval) throws ToolException {
+    /// Like [#finishInterruptedExchange], but returns empty if Pacemaker does not run on this host.
+    private Optional<SchedulerStatus> finishInterruptedExchangeIfRunning(Approval approval) throws ToolException {
         try {
-            return Optional.of(begin(approval));
+            return Optional.of(finishInterruptedExchange(approval));
         } catch (ToolException failure) {
             if (failure.reason() != Reason.NO_CLUSTER) throw failure;
             if (local.isPacemakerStopped()) return Optional.empty();

@@ -31,6 +31,8 @@ final class EventLoop {
 
     private static final int FOR_EVER = -1;
     private static final int POLL_ENTRY = 8; // int fd, short events, short revents
+    private static final int EVENTS_OFFSET = 4;
+    private static final int REVENTS_OFFSET = 6;
     private static final short POLLIN = 1;
 
     /// @param function of type `int (int descriptor, int events, void *data)`
@@ -105,12 +107,12 @@ final class EventLoop {
                                     watched.size() + 1L,
                                     milliseconds < 0 ? FOR_EVER : milliseconds);
             if (ready <= 0) return; // time is up, or a signal came
-            // Offset 6 of an entry is `revents`. Reading the eventfd resets it.
-            if (entries.get(JAVA_SHORT, 6) != 0) {
+            // Reading the eventfd resets it.
+            if (entries.get(JAVA_SHORT, REVENTS_OFFSET) != 0) {
                 long _ = (long) READ.invokeExact(wakeUpDescriptor, arena.allocate(JAVA_LONG), 8L);
             }
             for (int i = 0; i < watched.size(); i++) {
-                short events = entries.get(JAVA_SHORT, (i + 1L) * POLL_ENTRY + 6);
+                short events = entries.get(JAVA_SHORT, (i + 1L) * POLL_ENTRY + REVENTS_OFFSET);
                 if (events != 0) call(watched.get(i).getKey(), events);
             }
         } catch (Throwable thrown) {
@@ -120,7 +122,7 @@ final class EventLoop {
 
     private static void setEntry(MemorySegment entries, int index, int descriptor, int events) {
         entries.set(JAVA_INT, (long) index * POLL_ENTRY, descriptor);
-        entries.set(JAVA_SHORT, (long) index * POLL_ENTRY + 4, (short) events);
+        entries.set(JAVA_SHORT, (long) index * POLL_ENTRY + EVENTS_OFFSET, (short) events);
     }
 
     private void call(int descriptor, int events) throws Throwable {
