@@ -60,6 +60,17 @@ public final class CibValues {
                                 block -> TreeEdit.pair(block, name, value)));
     }
 
+    public static Element withoutOption(Element document, String name) {
+        return changingSection(
+                document,
+                "crm_config",
+                sets ->
+                        sets.withChildren(
+                                sets.children().stream()
+                                        .map(it -> TreeEdit.withoutPair(it, name))
+                                        .toList()));
+    }
+
     public static Element changingConstraints(Element document, UnaryOperator<Element> change) {
         return changingSection(document, "constraints", change);
     }

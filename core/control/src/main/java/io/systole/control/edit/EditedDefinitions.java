@@ -35,15 +35,6 @@ public final class EditedDefinitions {
                 withEditRecorded(document, vm, now), vm, NOTE, Long.toString(now.getEpochSecond()));
     }
 
-    /// Returns `document` with the note that the VM has in `other`. A rollback of the configuration keeps the present note
-    /// in this way, because it does not restore the definition's file.
-    public static Element withNoteFrom(Element other, Element document, String vm) {
-        Optional<String> note = ResourceSettings.value(other, vm, NOTE);
-        if (note.equals(ResourceSettings.value(document, vm, NOTE))) return document;
-        return note.map(it -> ResourceSettings.with(document, vm, NOTE, it))
-                .orElseGet(() -> ResourceSettings.without(document, vm, NOTE));
-    }
-
     /// Returns the VMs that still run with their former definition.
     public static List<String> awaitingRestart(Element document) {
         List<String> edited = notedVms(document, Note.DUE);

@@ -77,8 +77,8 @@ public final class ResourceRelease {
         Element restored =
                 CibValues.option(document, FORMER)
                         .map(it -> withOption(document, option, it))
-                        .orElseGet(() -> withoutOption(document, option));
-        return withoutOption(withoutOption(restored, NOTE), FORMER);
+                        .orElseGet(() -> CibValues.withoutOption(document, option));
+        return CibValues.withoutOption(CibValues.withoutOption(restored, NOTE), FORMER);
     }
 
     /// Returns the name under which to set the option: `stop-orphan-resources`, or the newer `stop-removed-resources`. From
@@ -113,16 +113,5 @@ public final class ResourceRelease {
                                                         set,
                                                         it -> it.attribute("name", "").equals(name),
                                                         it -> it.with("value", value))));
-    }
-
-    private static Element withoutOption(Element document, String name) {
-        return CibValues.changingSection(
-                document,
-                "crm_config",
-                sets ->
-                        sets.withChildren(
-                                sets.children().stream()
-                                        .map(it -> TreeEdit.withoutPair(it, name))
-                                        .toList()));
     }
 }

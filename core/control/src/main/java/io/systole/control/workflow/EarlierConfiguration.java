@@ -5,21 +5,35 @@ import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.DefinitionNotes;
-import io.systole.control.edit.EditedDefinitions;
+import io.systole.control.edit.ResourceRelease;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TemporaryRule;
 import io.systole.model.NodeName;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Restores an earlier configuration, for `systole config rollback`. Requests under way don't count as configuration: present
-/// drains and maintenance runs continue, and past ones don't begin again. The notes about failed service checks also stay as they
-/// are now.
+/// drains, maintenance runs, removals and exchanges of the scheduler continue, and past ones don't begin again. The notes about
+/// failed service checks and about definitions also stay as they are now.
 public final class EarlierConfiguration {
-    /// The node attributes of drains and maintenance runs, which keep their present values.
+    /// The node attributes of drains, maintenance runs and forced migrations, which keep their present values.
     private static final List<String> UNDER_WAY =
-            List.of("standby", "systole-drain", "systole-reason", "systole-run");
+            List.of(
+                    "standby",
+                    "systole-drain",
+                    "systole-cancelled",
+                    "systole-forced",
+                    "systole-reason",
+                    "systole-run");
+
+    /// The meta-attributes that record changes of a VM's definition, beside its [DefinitionNotes].
+    private static final List<String> DEFINITION_CHANGES =
+            List.of("systole-edited", "definition-edited", "disks-followed");
+
+    private static final String EXCHANGE = "systole-exchange";
 
     private EarlierConfiguration() {}
 
@@ -38,17 +52,61 @@ public final class EarlierConfiguration {
             changed = FailedCheckNotes.without(changed, old.resource());
         for (FailedCheck now : FailedCheckNotes.noted(present))
             changed = FailedCheckNotes.with(changed, now);
-        // The definition files are not restored, so the notes about them stay true.
-        var noted = new LinkedHashSet<>(DefinitionNotes.all(changed).keySet());
-        noted.addAll(DefinitionNotes.all(present).keySet());
-        noted.retainAll(ResourceSettings.ids(present));
-        for (String vm : noted)
-            changed =
-                    EditedDefinitions.withNoteFrom(
-                            present, DefinitionNotes.of(present, vm).in(changed, vm), vm);
+        changed = withPresentDefinitions(changed, present);
+        changed = withPresentRemovals(changed, present);
+        // During an exchange, maintenance mode is not the administrator's setting.
+        if (Stream.of(present, changed).anyMatch(it -> CibValues.option(it, EXCHANGE).isPresent()))
+            for (String name : List.of(EXCHANGE, "maintenance-mode"))
+                changed = withPresentOption(changed, present, name);
         for (NodeName host : CibValues.hosts(changed).keySet())
             for (String name : UNDER_WAY) changed = withPresent(changed, present, host, name);
         return changed;
+    }
+
+    /// The definition files are not restored, so the notes about them stay true.
+    private static Element withPresentDefinitions(Element restored, Element present) {
+        Element changed = withPresentOption(restored, present, "systole-synced");
+        var noted = new LinkedHashSet<>(DefinitionNotes.all(changed).keySet());
+        noted.addAll(DefinitionNotes.all(present).keySet());
+        Stream.of(changed, present)
+                .flatMap(ResourceSettings::all)
+                .filter(vm ->
+                        DEFINITION_CHANGES.stream()
+                                .anyMatch(name -> ResourceSettings.value(vm, name).isPresent()))
+                .forEach(vm -> noted.add(vm.id()));
+        noted.retainAll(ResourceSettings.ids(present));
+        for (String vm : noted) {
+            changed = DefinitionNotes.of(present, vm).in(changed, vm);
+            for (String name : DEFINITION_CHANGES)
+                changed = withPresentSetting(changed, present, vm, name);
+        }
+        return changed;
+    }
+
+    /// A removal ends if the rollback brings its resource back.
+    private static Element withPresentRemovals(Element restored, Element present) {
+        List<String> past = ResourceRelease.resources(restored);
+        var open = new ArrayList<>(ResourceRelease.resources(present));
+        open.removeAll(ResourceSettings.ids(restored));
+        if (open.equals(past)) return restored;
+        Element changed = past.isEmpty() ? restored : ResourceRelease.end(restored);
+        for (String resource : open) changed = ResourceRelease.begin(changed, resource);
+        return changed;
+    }
+
+    private static Element withPresentOption(Element changed, Element present, String name) {
+        Optional<String> now = CibValues.option(present, name);
+        if (now.equals(CibValues.option(changed, name))) return changed;
+        Element without = CibValues.withoutOption(changed, name);
+        return now.map(value -> CibValues.withOption(without, name, value)).orElse(without);
+    }
+
+    private static Element withPresentSetting(
+            Element changed, Element present, String vm, String name) {
+        Optional<String> now = ResourceSettings.value(present, vm, name);
+        if (now.equals(ResourceSettings.value(changed, vm, name))) return changed;
+        return now.map(value -> ResourceSettings.with(changed, vm, name, value))
+                .orElseGet(() -> ResourceSettings.without(changed, vm, name));
     }
 
     /// Returns `changed` with the host's attribute as it is in `present`.
