@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.control.ClusterReply;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.model.NodeName;
@@ -15,13 +16,17 @@ import java.util.function.UnaryOperator;
 final class FencingNote implements AutoCloseable {
     private final OperatedCluster cluster;
     private final NodeName host;
-    private final boolean isNoted;
+    private final Optional<String> reason;
+
+    /// The reason of a drain, which is kept in the same node attribute.
+    private final Optional<String> former;
 
     /// @throws Failure if a reason is given, and can't be noted
     FencingNote(OperatedCluster cluster, NodeName host, Optional<String> reason) {
         this.cluster = cluster;
         this.host = host;
-        isNoted = reason.isPresent();
+        this.reason = reason;
+        former = noted();
         if (reason.isEmpty()) return;
         change(document -> Drain.withReason(document, host, reason.get()))
                 .ifRefused(refusal -> {
@@ -37,10 +42,16 @@ final class FencingNote implements AutoCloseable {
         return cluster.changeAtOnce(document, note.apply(document));
     }
 
-    /// Removes the reason, unless the host is drained: a drain keeps its reason in the same node attribute.
+    private Optional<String> noted() {
+        return CibValues.attribute(cluster.document(), host, CibValues.REASON);
+    }
+
+    /// Restores the former reason, unless another request has changed the attribute meanwhile.
     @Override
     public void close() {
-        if (isNoted && !Drain.isOn(cluster.document(), host))
-            change(document -> Drain.withoutReason(document, host));
+        if (reason.isEmpty() || !reason.equals(noted())) return;
+        change(document ->
+                former.map(it -> Drain.withReason(document, host, it))
+                        .orElseGet(() -> Drain.withoutReason(document, host)));
     }
 }

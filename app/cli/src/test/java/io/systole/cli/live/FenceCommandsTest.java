@@ -55,4 +55,18 @@ class FenceCommandsTest extends SimulatedCommands {
         assertEquals(64, type("fence"));
         assertEquals(66, type("fence xen9"));
     }
+
+    @Test
+    void aDrainKeepsItsOwnReason() {
+        assertEquals(0, type("drain xen2 --reason kernel"));
+        assertEquals(0, type("fence xen2 --yes --reason stuck"));
+        assertEquals(Optional.of("kernel"), Drain.reason(cluster.document(), XEN2));
+    }
+
+    @Test
+    void aDrainWithoutAReasonDoesNotGetThatOfAFencing() {
+        assertEquals(0, type("drain xen2"));
+        assertEquals(0, type("fence xen2 --yes --reason stuck"));
+        assertEquals(Optional.empty(), Drain.reason(cluster.document(), XEN2));
+    }
 }
