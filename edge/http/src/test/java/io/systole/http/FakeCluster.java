@@ -53,6 +53,9 @@ final class FakeCluster implements Cluster, PastCibs {
     volatile boolean areDomainsUnknown;
     volatile boolean hasBug;
 
+    /// The time at which changes are recorded.
+    volatile Instant time = NOW;
+
     @Override
     public DaemonReports reports() {
         return DaemonReportsCache.uncached(this, attributes, failures);
@@ -121,7 +124,7 @@ final class FakeCluster implements Cluster, PastCibs {
 
     private void publish(Element next) {
         document = next;
-        past.add(new JournalEntry(NOW, new CibUpdate(next, Optional.empty())));
+        past.add(new JournalEntry(time, new CibUpdate(next, Optional.empty())));
         listeners.forEach(listener -> listener.accept(next));
     }
 
@@ -182,7 +185,10 @@ final class FakeCluster implements Cluster, PastCibs {
 
     @Override
     public synchronized void between(Instant from, Instant until, Consumer<JournalEntry> reader) {
-        past.forEach(reader);
+        at(from).ifPresent(reader);
+        past.stream()
+                .filter(it -> it.at().isAfter(from) && !it.at().isAfter(until))
+                .forEach(reader);
     }
 
     volatile boolean isBehind;

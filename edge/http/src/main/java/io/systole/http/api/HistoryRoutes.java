@@ -168,10 +168,14 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
     }
 
     private Decisions latestDecisions(Instant before, int limit) {
-        ClusterHistory history = search(before, found -> found.decisions().size() >= limit);
+        Predicate<PastDecision> isEarlier = decision -> decision.at().isBefore(before);
+        ClusterHistory history =
+                search(
+                        before,
+                        found -> found.decisions().stream().filter(isEarlier).count() >= limit);
         return new Decisions(
                 history.decisions().reversed().stream()
-                        .filter(decision -> decision.at().isBefore(before))
+                        .filter(isEarlier)
                         .limit(limit)
                         .map(Decision::of)
                         .toList(),

@@ -23,7 +23,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,8 +57,8 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
 
     @Override
     public ExplainedHistory since(Instant from, Predicate<Movement> isWanted) {
-        var numbers = new ArrayList<String>();
-        // These are sets, because the periods that the server searches for the pages overlap.
+        // These are sets, because the pages overlap.
+        var numbers = new LinkedHashSet<String>();
         Set<HostEvent> hosts = new LinkedHashSet<>();
         Set<FalseAlarm> alarms = new LinkedHashSet<>();
         Set<FailedCheck> checks = new LinkedHashSet<>();
@@ -76,16 +75,19 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
             checks.addAll(page.failedChecks());
             disks.addAll(page.followedDisks());
             for (Listed decision : page.decisions()) {
-                before = decision.at();
-                if (before.isBefore(from)) break;
+                if (decision.at().isBefore(from)) break;
                 if (decision.moves().stream().map(Move::movement).anyMatch(isWanted))
                     numbers.add(decision.number());
             }
-            if (page.decisions().size() < PAGE || before.isBefore(from)) break;
+            if (page.decisions().size() < PAGE) break;
+            Instant oldest = page.decisions().getLast().at();
+            if (oldest.isBefore(from)) break;
+            // The next page repeats that second, which may have more decisions, unless it fills a
+            // whole page.
+            before = oldest.plusSeconds(1).isBefore(before) ? oldest.plusSeconds(1) : oldest;
         }
         var explained =
                 numbers.reversed().stream()
-                        .distinct()
                         .flatMap(number -> find(number).stream())
                         .map(decision -> withWantedMovements(isWanted, decision))
                         .toList();
