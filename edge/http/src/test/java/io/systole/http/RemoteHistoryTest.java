@@ -84,4 +84,17 @@ class RemoteHistoryTest {
             assertTrue(page.contains("\"db\""), page);
         }
     }
+
+    @Test
+    void thePastIsFoundForAsLongAsTheJournalHasIt() throws Exception {
+        Instant longAgo = YESTERDAY.minus(Duration.ofDays(200));
+        try (var server = TestServer.open()) {
+            start(server, "web", longAgo.minusSeconds(60));
+            start(server, "db", longAgo);
+            String number = "0." + server.cluster.document().attribute("epoch", "");
+            server.change(it -> CibValues.withOption(it, "cluster-name", "bureau"));
+            assertEquals(200, server.get("/v1/configurations/" + number).statusCode());
+            assertEquals(List.of(longAgo), startsOfDb(server));
+        }
+    }
 }

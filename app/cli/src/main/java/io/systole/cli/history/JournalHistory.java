@@ -41,10 +41,6 @@ record JournalHistory(
         Disclosure disclosure,
         Supplier<Reported<List<PastFencing>>> fencer)
         implements PastDecisions {
-    /// The ever longer periods in which [#find] searches. Most queries are about recent days; journals are kept for 90 days.
-    private static final List<Duration> REACH =
-            List.of(Duration.ofDays(2), Duration.ofDays(14), Duration.ofDays(91));
-
     @FunctionalInterface
     private interface Reader<T> {
         T read(PastCibs journal) throws IOException;
@@ -80,11 +76,15 @@ record JournalHistory(
     @Override
     public List<ExplainedDecision> find(String number) {
         Instant now = now();
-        for (Duration reach : REACH) {
+        // Most queries are about recent days.
+        var starts =
+                List.of(
+                        now.minus(Duration.ofDays(2)),
+                        now.minus(Duration.ofDays(14)),
+                        PastCibs.BEGINNING);
+        for (Instant from : starts) {
             var found =
-                    read(cibs -> ClusterHistory.of(cibs, now.minus(reach), now))
-                            .decisions()
-                            .stream()
+                    read(cibs -> ClusterHistory.of(cibs, from, now)).decisions().stream()
                             .filter(decision -> decision.number().equals(number))
                             .map(this::explain)
                             .toList();

@@ -5,17 +5,14 @@ import io.systole.cli.command.Failure;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
+import io.systole.control.history.PastCibs;
 import io.systole.http.client.RemoteCluster;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// Loads past configurations for `systole config`: from the server if the cluster is remote, and otherwise from a journal.
 final class PastConfigurations {
-    /// Journals are kept for 90 days.
-    private static final Duration REACH = Duration.ofDays(91);
-
     private PastConfigurations() {}
 
     /// @param from    computes the start of the period from the current time
@@ -32,7 +29,7 @@ final class PastConfigurations {
     }
 
     static ConfigurationHistory all(HistoryOptions source, Optional<OperatedCluster> cluster) {
-        return since(now -> now.minus(REACH), source, cluster);
+        return since(_ -> PastCibs.BEGINNING, source, cluster);
     }
 
     /// @throws Failure if there is none

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.Period;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,5 +68,16 @@ class ConfigCommandsTest extends SimulatedCommands {
         assertTrue(Drain.isOn(cluster.document(), XEN2), "the drain is under way, not configured");
         assertEquals(0, typeWithJournal("config rollback " + before));
         assertReported("The configuration is that of " + before + " already.");
+    }
+
+    @Test
+    void aConfigurationIsFoundForAsLongAsTheJournalHasIt(@TempDir Path old) throws IOException {
+        String first;
+        try (var journal = new Journal(old, Period.ofDays(365))) {
+            first = write(journal, 200 * 24 * 60);
+            type("unpin domU2");
+            write(journal, 199 * 24 * 60);
+        }
+        assertEquals(0, type("config diff " + first + " --journal " + old), () -> out + err);
     }
 }

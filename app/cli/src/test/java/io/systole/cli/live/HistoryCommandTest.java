@@ -54,12 +54,16 @@ class HistoryCommandTest {
     }
 
     private void drainAHost() throws IOException {
+        drainAHost(Duration.ofHours(1));
+    }
+
+    private void drainAHost(Duration ago) throws IOException {
         Path file = Path.of(System.getProperty("systole.home"), "examples/founding/cib.xml");
         Element founding;
         try (var in = Files.newInputStream(file)) {
             founding = ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(in, "founding")).root();
         }
-        Instant start = Instant.now().minus(Duration.ofHours(1)).truncatedTo(ChronoUnit.SECONDS);
+        Instant start = Instant.now().minus(ago).truncatedTo(ChronoUnit.SECONDS);
         var usual = SimulatedCluster.Setup.usual(1);
         var cluster =
                 new SimulatedCluster(
@@ -103,6 +107,14 @@ class HistoryCommandTest {
         assertEquals(0, run("show", last.split(" ")[0], "--journal", directory.toString()));
         assertTrue(out.toString().contains("xen1 is drained"), out::toString);
         assertTrue(out.toString().contains("standby = on"), out::toString);
+    }
+
+    @Test
+    void aDecisionIsFoundForAsLongAsTheJournalHasIt() throws IOException {
+        drainAHost(Duration.ofDays(200));
+        assertEquals(0, run("--since", "201d", "--journal", directory.toString()), err::toString);
+        String number = out.toString().lines().toList().getLast().split(" ")[0];
+        assertEquals(0, run("show", number, "--journal", directory.toString()), err::toString);
     }
 
     @Test

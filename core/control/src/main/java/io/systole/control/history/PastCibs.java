@@ -9,6 +9,9 @@ import java.util.function.Consumer;
 
 /// A source of a cluster's past CIBs, such as the journal of `systoled`.
 public interface PastCibs {
+    /// A time before all CIBs. A reader can't know for how long a host keeps them.
+    Instant BEGINNING = Instant.EPOCH;
+
     /// Returns the newest CIB up to this time, if any is known.
     Optional<JournalEntry> at(Instant moment) throws IOException;
 

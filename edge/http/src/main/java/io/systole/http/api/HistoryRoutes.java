@@ -40,7 +40,7 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
     private static final int USUAL_LIMIT = 50;
     private static final int HIGHEST_LIMIT = 500;
 
-    /// The growing periods that are searched for decisions. The history is kept for 90 days.
+    /// The growing periods that are searched for decisions, before the whole history is.
     private static final List<Duration> SEARCH_PERIODS =
             List.of(Duration.ofDays(1), Duration.ofDays(7), Duration.ofDays(90));
 
@@ -220,12 +220,11 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
 
     /// Searches longer and longer periods, until enough is found or the period begins before the oldest recorded CIB.
     private ClusterHistory search(Instant until, Predicate<ClusterHistory> isEnough) {
-        var history = ClusterHistory.of(List.of());
         for (Duration period : SEARCH_PERIODS) {
-            history = read(until.minus(period), until);
-            if (isEnough.test(history) || cibAt(until.minus(period)).isEmpty()) break;
+            ClusterHistory history = read(until.minus(period), until);
+            if (isEnough.test(history) || cibAt(until.minus(period)).isEmpty()) return history;
         }
-        return history;
+        return read(PastCibs.BEGINNING, until);
     }
 
     /// Returns a copy of the journal. Another host's daemon always gets the secrets, because it fills its own journal with

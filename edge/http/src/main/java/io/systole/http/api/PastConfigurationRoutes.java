@@ -15,7 +15,6 @@ import io.systole.http.api.ApiResponse.Text;
 import io.systole.http.feed.ClusterFeed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +28,6 @@ record PastConfigurationRoutes(
     private static final String PATH = "/v1/configurations";
     private static final String XML = "application/xml";
     private static final String ACCEPT = "acceptOutages";
-
-    /// How far back configurations are searched: a little more than the 90 days for which the history is kept.
-    private static final Duration SEARCH_PERIOD = Duration.ofDays(91);
 
     /// @param configurations the oldest first
     public record Configurations(List<Change> configurations) {}
@@ -127,7 +123,7 @@ record PastConfigurationRoutes(
         try {
             return ConfigurationHistory.of(
                     past,
-                    from.orElseGet(() -> now.now().minus(SEARCH_PERIOD)),
+                    from.orElse(PastCibs.BEGINNING),
                     now.now(),
                     Optional.of(now.document()),
                     disclosure);
