@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,10 +109,11 @@ class DoctorTest extends SimulatedCommands {
                                                 Element.of(
                                                         "nvpair", "id", "limit", "name", "timeout",
                                                         "value", timeout)));
+        var isSlow = new AtomicBoolean(true);
         Faults slowMigration =
                 (call, _) ->
                         Optional.<Fault>of(new Fault.Slow(Duration.ofMinutes(1)))
-                                .filter(_ -> call.action().equals(Task.MIGRATE_TO));
+                                .filter(_ -> isSlow.get() && call.action().equals(Task.MIGRATE_TO));
         cluster =
                 new SimulatedCluster(
                         withoutMigrateTo(cluster.document())
@@ -120,8 +122,11 @@ class DoctorTest extends SimulatedCommands {
         cluster.powerOn();
         cluster.runTo(cluster.now().plusSeconds(300));
         assertEquals(0, type("pin domU1 xen2"), () -> out + err);
+        isSlow.set(false);
+        assertEquals(0, type("pin domU1 xen1"), () -> out + err);
         type("doctor");
-        assertEquals(isTight, out.contains("The last live migration of domU1"), out);
+        assertFalse(out.contains("The last live migration"), out);
+        assertEquals(isTight, out.contains("A live migration of domU1 took"), out);
     }
 
     private static Element withoutMigrateTo(Element element) {

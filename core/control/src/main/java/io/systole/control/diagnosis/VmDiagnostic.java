@@ -303,7 +303,7 @@ final class VmDiagnostic {
     /// Reports a VM whose recorded migration took more than two thirds of its timeout, and suggests four times that
     /// duration.
     private void migrationTimeout(PrimitiveDefinition vm, Consumer<Finding> found) {
-        Duration took = lastMigration(vm.id());
+        Duration took = longestMigration(vm.id());
         Optional<OperationDefinition> operation =
                 vm.operations().stream()
                         .filter(it -> it.attribute("name", "").equals("migrate_to"))
@@ -313,7 +313,7 @@ final class VmDiagnostic {
         String id = operation.map(it -> it.attribute("id", "")).orElse(vm.id() + "-migrate_to");
         found.accept(
                 Finding.warning(
-                        "The last live migration of %s took %d s, and its timeout is %d s."
+                        "A live migration of %s took %d s, and its timeout is %d s."
                                 .formatted(vm.id(), took.toSeconds(), limit.toSeconds()),
                         "Pacemaker's own scheduler stops a VM that has not migrated in time. With the policy continuity, Systole extends the timeout itself.",
                         cluster.checked(it ->
@@ -322,7 +322,7 @@ final class VmDiagnostic {
 
     /// Returns the duration of the longest successful `migrate_to` in the histories, which keep only the latest from each
     /// host.
-    private Duration lastMigration(String vm) {
+    private Duration longestMigration(String vm) {
         return new OperationHistories(cluster.snapshot().cib().status())
                 .migrations(vm).stream()
                         .filter(it -> it.isDeparture() && it.entry().succeeded())
