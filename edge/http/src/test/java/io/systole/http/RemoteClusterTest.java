@@ -193,4 +193,20 @@ class RemoteClusterTest {
             assertTrue(refused.toString().contains("otto may see the cluster"), refused.toString());
         }
     }
+
+    @Test
+    void whoLosesTheRightToSeeTheClusterDoesNotWaitForever() throws Exception {
+        try (var server = TestServer.withSignIn();
+                var remote = RemoteCluster.connect(server(server, "anna", _ -> true))) {
+            server.roles.remove("anna");
+            server.cluster.update(document -> document.with("have-quorum", "0"));
+            var refused =
+                    assertThrows(
+                            RemoteException.class,
+                            () -> {
+                                for (int i = 0; i < 150; i++) remote.pause();
+                            });
+            assertEquals(RemoteException.Reason.NOT_ALLOWED, refused.reason());
+        }
+    }
 }

@@ -64,6 +64,9 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     /// Why the last request to repeat the prechecks failed, if it did. [#prechecks] reports it with the older results.
     private volatile Optional<String> repetitionError = Optional.empty();
 
+    /// Set once the server has refused this user the events. The CIB is no longer followed then.
+    private volatile Optional<RemoteException> denial = Optional.empty();
+
     private volatile Reading latest;
 
     private RemoteCluster(RemoteServer server) {
@@ -92,8 +95,10 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         return known.time().plusNanos(System.nanoTime() - known.taken());
     }
 
+    /// @throws RemoteException if the user may no longer see the cluster, so that waiting is in vain
     @Override
     public void pause() throws InterruptedException {
+        if (denial.isPresent()) throw denial.get();
         Thread.sleep(POLL_INTERVAL);
     }
 
@@ -129,7 +134,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     /// Follows the event stream, and reads the CIB again whenever an event's id, which is a CIB version, differs from the
-    /// known version. Reconnects when the stream ends.
+    /// known version. Reconnects when the stream ends, but does not repeat refused credentials, which could lock the account.
     private void listen() {
         while (!Thread.currentThread().isInterrupted()) {
             try (var in =
@@ -141,6 +146,11 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
                         refresh();
                 Thread.sleep(RECONNECT_DELAY);
             } catch (IOException | RemoteException e) {
+                if (e instanceof RemoteException refusal
+                        && refusal.reason() == Reason.NOT_ALLOWED) {
+                    denial = Optional.of(refusal);
+                    return;
+                }
                 if (!sleepBeforeReconnect()) return;
             } catch (InterruptedException closed) {
                 return;

@@ -56,7 +56,9 @@ public final class RemoteServer implements AutoCloseable {
     }
 
     HttpResponse<String> get(String path) {
-        return checked(send(request(path).timeout(REQUEST_TIMEOUT)));
+        var response = send(request(path).timeout(REQUEST_TIMEOUT));
+        check(response.statusCode(), response.body());
+        return response;
     }
 
     <R extends Record> R get(String path, Class<R> type) {
@@ -82,7 +84,7 @@ public final class RemoteServer implements AutoCloseable {
                                 .timeout(REQUEST_TIMEOUT)
                                 .header("Content-Type", "application/json")
                                 .POST(BodyPublishers.ofString(json)));
-        return reply(response);
+        return reply(response.statusCode(), response.body());
     }
 
     ClusterReply put(String path, String xml, String tag) {
@@ -93,12 +95,21 @@ public final class RemoteServer implements AutoCloseable {
                                 .header("Content-Type", "application/xml")
                                 .header("If-Match", tag)
                                 .PUT(BodyPublishers.ofString(xml)));
-        return reply(response);
+        return reply(response.statusCode(), response.body());
     }
 
     /// Opens an endless response, such as the event stream.
+    ///
+    /// @throws RemoteException if the server refuses
     InputStream stream(String path) throws IOException, InterruptedException {
-        return client.send(request(path).build(), BodyHandlers.ofInputStream()).body();
+        var response = client.send(request(path).build(), BodyHandlers.ofInputStream());
+        if (response.statusCode() >= FIRST_ERROR_STATUS)
+            try (InputStream body = response.body()) {
+                check(
+                        response.statusCode(),
+                        new String(body.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        return response.body();
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) {
@@ -119,23 +130,21 @@ public final class RemoteServer implements AutoCloseable {
         }
     }
 
-    private HttpResponse<String> checked(HttpResponse<String> response) {
-        reply(response)
+    private void check(int status, String body) {
+        reply(status, body)
                 .ifRefused(reason -> {
-                    boolean isUnknown = response.statusCode() == 404;
                     throw new RemoteException(
-                            isUnknown ? Reason.UNKNOWN : Reason.REFUSED, url + ": " + reason);
+                            status == 404 ? Reason.UNKNOWN : Reason.REFUSED, url + ": " + reason);
                 });
-        return response;
     }
 
     /// Converts a response to a reply. Missing rights are thrown as a [RemoteException] instead.
-    private ClusterReply reply(HttpResponse<String> response) {
-        if (response.statusCode() < FIRST_ERROR_STATUS) return ClusterReply.accepted();
+    private ClusterReply reply(int status, String body) {
+        if (status < FIRST_ERROR_STATUS) return ClusterReply.accepted();
         record Problem(String detail, Optional<String> remedy) {}
-        var problem = parsed(response.body(), Problem.class);
+        var problem = parsed(body, Problem.class);
         String reason = problem.detail() + problem.remedy().map(it -> " " + it).orElse("");
-        boolean isForbidden = response.statusCode() == 401 || response.statusCode() == 403;
+        boolean isForbidden = status == 401 || status == 403;
         if (isForbidden) throw new RemoteException(Reason.NOT_ALLOWED, url + ": " + reason);
         return new ClusterReply.Refused(reason);
     }
