@@ -18,4 +18,9 @@ class ColumnsTest {
                                 List.of("started", "a"),
                                 List.of(error, "b"))));
     }
+
+    @Test
+    void aColumnMayBeEmpty() {
+        assertEquals("a    b\n", Columns.of(List.of(List.of("a", "", "b"))));
+    }
 }

@@ -28,8 +28,10 @@ public final class Columns {
         var text = new StringBuilder();
         for (List<String> row : rows) {
             var line = new StringBuilder();
-            for (int column = 0; column < row.size(); column++)
-                line.append(("%-" + widths[column] + "s  ").formatted(row.get(column)));
+            for (int column = 0; column < row.size(); column++) {
+                String cell = row.get(column);
+                line.append(cell).repeat(' ', Math.max(0, widths[column] - cell.length()) + 2);
+            }
             text.append(line.toString().stripTrailing()).append('\n');
         }
         return text.toString();
