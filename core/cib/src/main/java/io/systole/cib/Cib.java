@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A parsed CIB (cluster information base): its configuration and status as records, and the tree they were read from (`root`).
 public final class Cib implements Attributed {
+    /// The end of the year 9999, in seconds since 1970.
+    private static final long LAST_SECOND = 253_402_300_799L;
+
     private final Element root;
     private final Configuration configuration;
     private final Status status;
@@ -79,12 +82,14 @@ public final class Cib implements Attributed {
         return attribute("crm_feature_set");
     }
 
-    /// Returns the time for which the CIB was saved, if it records one.
+    /// Returns the time for which the CIB was saved, if it records one. A number beyond the year 9999 is no time.
     public Optional<Instant> executionDate() {
         return attribute("execution-date")
                 .flatMap(text -> {
                     var seconds = LenientParser.integer(text);
                     return seconds.isPresent()
+                                    && seconds.getAsLong() >= -LAST_SECOND
+                                    && seconds.getAsLong() <= LAST_SECOND
                             ? Optional.of(Instant.ofEpochSecond(seconds.getAsLong()))
                             : Optional.empty();
                 });

@@ -432,4 +432,14 @@ class CibReaderTest {
             }
         }
     }
+
+    @Test
+    void anExecutionDateBeyondTheCalendarIsIgnored() {
+        Element root = Documents.withResources("").root();
+        for (String date :
+                List.of("99999999999999999999", "-99999999999999999", "31556889864403199"))
+            assertEquals(
+                    Optional.empty(),
+                    CibReader.fromTree(root.with("execution-date", date)).executionDate());
+    }
 }
