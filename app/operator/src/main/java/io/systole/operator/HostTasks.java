@@ -222,21 +222,28 @@ record HostTasks(
     }
 
     private void publishFailures() {
-        var publication = new RecurringFailure(log);
         repeat(
                 "failures",
                 Pause.of(Duration.ofSeconds(5)),
                 "This host's failures are not published",
                 "This host's failures are published again.",
-                () -> {
-                    try {
-                        tasks.publish(host, tools);
-                    } catch (ToolException failure) {
-                        publication.report(
-                                "`systole status` may not show this host's failures: "
-                                        + failure.getMessage());
-                    }
-                });
+                failurePublisher(host, tools, tasks, log));
+    }
+
+    /// Returns the step that publishes the failures of the tasks. Its own failure can only be logged.
+    static Runnable failurePublisher(
+            NodeName host, PacemakerTools tools, FailingTasks tasks, Consumer<String> log) {
+        var publication = new RecurringFailure(log);
+        return () -> {
+            try {
+                tasks.publish(host, tools);
+                publication.reportRecovery("`systole status` shows this host's failures again.");
+            } catch (ToolException failure) {
+                publication.report(
+                        "`systole status` may not show this host's failures: "
+                                + failure.getMessage());
+            }
+        };
     }
 
     private Snapshot snapshot() {

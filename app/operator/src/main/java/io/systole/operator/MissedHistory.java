@@ -100,15 +100,24 @@ final class MissedHistory {
     /// Announces this daemon, and asks each other host for the gaps.
     ///
     /// @param isLast whether this is the last attempt of the series
-    private void tryOnce(Optional<Identity> self, boolean isLast) {
+    void tryOnce(Optional<Identity> self, boolean isLast) {
         try {
             if (self.isPresent()) peers.announce(self.get());
             Optional<NodeName> name = thisHost.name();
             if (name.isEmpty()) return;
             Map<NodeName, Peer> others = peers.others(name.get());
-            self.ifPresent(
-                    it -> others.forEach((host, peer) -> fillGapsFrom(it, host, peer, isLast)));
-            if (isLast && others.isEmpty()) reportGaps();
+            boolean works = true;
+            if (self.isPresent())
+                for (var other : others.entrySet())
+                    works &= fillGapsFrom(self.get(), other.getKey(), other.getValue(), isLast);
+            if (!isLast || !works) return;
+            List<JournalGap> gaps = others.isEmpty() ? journal.gaps() : List.of();
+            if (gaps.isEmpty())
+                failures.reportRecovery("The search for missing history works again.");
+            else
+                failures.report(
+                        "%s is unknown here, and no other host can be asked. That needs the setting 'listen' in %s on the other hosts."
+                                .formatted(text(gaps.getLast()), Settings.FILE));
         } catch (ToolException early) {
             // Before the last attempt, Pacemaker may just not be ready yet.
             if (isLast)
@@ -123,7 +132,8 @@ final class MissedHistory {
         }
     }
 
-    private void fillGapsFrom(Identity self, NodeName host, Peer peer, boolean isLast) {
+    /// Returns whether the host could be asked.
+    private boolean fillGapsFrom(Identity self, NodeName host, Peer peer, boolean isLast) {
         try {
             Instant oldest =
                     LocalDate.now(ZoneOffset.UTC)
@@ -142,20 +152,14 @@ final class MissedHistory {
                 if (!journal.unknownSince(oldest).contains(gap))
                     log.accept("%s was taken from %s.".formatted(text(gap), host));
             }
+            return true;
         } catch (IOException unreachable) {
             if (isLast)
                 failures.report(
                         "%s can't be asked for the history that is missing here: %s"
                                 .formatted(host, unreachable.getMessage()));
+            return false;
         }
-    }
-
-    private void reportGaps() throws IOException {
-        List<JournalGap> gaps = journal.gaps();
-        if (!gaps.isEmpty())
-            failures.report(
-                    "%s is unknown here, and no other host can be asked. That needs the setting 'listen' in %s on the other hosts."
-                            .formatted(text(gaps.getLast()), Settings.FILE));
     }
 
     private static String text(JournalGap gap) {
