@@ -20,4 +20,13 @@ public record Colocation(
         Role dependentRole,
         Role primaryRole,
         boolean influence,
-        boolean explicit) {}
+        boolean explicit) {
+    /// Returns the other side, for a resource to which this colocation applies. The resource's own side may be the resource
+    /// itself, an ancestor, or another member of its group.
+    public Resource partnerOf(Resource resource) {
+        boolean isPrimary =
+                primary.includes(resource)
+                        || (!dependent.includes(resource) && primary.top() == resource.top());
+        return isPrimary ? dependent : primary;
+    }
+}

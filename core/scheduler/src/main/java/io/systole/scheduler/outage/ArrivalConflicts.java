@@ -125,8 +125,7 @@ public final class ArrivalConflicts {
                     colocation.score().isMinusInfinity()
                             && colocation.dependentRole() == Role.UNKNOWN
                             && colocation.primaryRole() == Role.UNKNOWN
-                            && (colocation.primary().includes(other)
-                                    || colocation.dependent().includes(other));
+                            && colocation.partnerOf(one).includes(other);
             if (forbidsMeeting) return true;
         }
         return false;

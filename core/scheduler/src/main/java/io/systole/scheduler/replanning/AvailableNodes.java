@@ -100,10 +100,7 @@ public final class AvailableNodes {
     public boolean hasExcludedResource(Primitive resource, Node node) {
         for (Colocation colocation : running.colocations(resource)) {
             if (!colocation.score().isMinusInfinity()) continue;
-            Resource other =
-                    colocation.primary() == resource
-                            ? colocation.dependent()
-                            : colocation.primary();
+            Resource other = colocation.partnerOf(resource);
             if (other.primitives().stream().anyMatch(it -> countsOn(it, node))) return true;
         }
         return false;
