@@ -138,6 +138,7 @@ public final class NodeScores {
     public void remove(Node node) {
         scores[node.index()] = null;
         entered = null;
+        nonZeroNodes = null;
     }
 
     // Counters: how many instances were assigned to a node, or promoted there.
