@@ -79,6 +79,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                             && mayMove(other, target);
             if (!suffices) continue;
             var third = nodeFor(other, target);
+            // A mere preference does not block a drain.
             if (third.isEmpty()
                     || (!review.running().isHealthy(resource)
                             && wouldMoveBack(other, target, third.get()))) continue;
@@ -108,19 +109,19 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                 .findFirst();
     }
 
-    /// Whether the resource is pinned to its node, or would move back by its scores.
+    /// Whether the resource would move back by its scores.
     private boolean wouldMoveBack(Primitive other, Node home, Node third) {
         var scores = review.assignment().scores(other);
         // The move takes the stickiness away from the home node's score, and adds it to the third
         // node's.
         long stickiness = Math.max(0, other.options().stickiness());
-        return scores.of(home).isInfinity()
-                || scores.of(home).points() - stickiness > scores.of(third).points() + stickiness;
+        return scores.of(home).points() - stickiness > scores.of(third).points() + stickiness;
     }
 
-    /// Whether the VM can migrate live on its own, and the plan would otherwise leave it untouched on `home`.
+    /// Whether the VM can migrate live on its own, is not pinned, and the plan would otherwise leave it untouched on `home`.
     private boolean mayMove(Primitive other, Node home) {
         return other.isMigratable()
+                && !review.assignment().scores(other).of(home).isInfinity()
                 && review.situation().of(other).migratable()
                 && review.situation().of(other).requiredNode().isEmpty()
                 && review.assignment().node(other).filter(home::equals).isPresent()
