@@ -149,7 +149,13 @@ final class Daemon {
         Path stateDirectory = JOURNAL_DIRECTORY.resolveSibling("");
         var service =
                 new ApiService(
-                        served, settings, stateDirectory, ApiService.SOCKET, ApiService.PAUSE, tasks, log);
+                        served,
+                        settings,
+                        stateDirectory,
+                        ApiService.SOCKET,
+                        ApiService.PAUSE,
+                        tasks,
+                        log);
         self = Optional.of(service.start(new Peers(tools)));
         // This host's address can now be announced to the others.
         missed.trigger();

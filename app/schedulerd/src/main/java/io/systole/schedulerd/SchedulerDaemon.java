@@ -209,7 +209,8 @@ final class SchedulerDaemon {
         var frames =
                 MessageWriter.event(
                         asked.message().layout(), ++lastMessageId, text, asked.bufferSize());
-        // Newer header layouts split a long reply. The old one has a single frame, which may not fit.
+        // Newer header layouts split a long reply. The old one has a single frame, which may not
+        // fit.
         if (frames.getFirst().length > asked.bufferSize()) return false;
         server.sendEvents(asked.client(), frames);
         decisionLog.logAndSave(request, decision, slot);

@@ -177,7 +177,8 @@ final class ReplanningLoop {
         if (bestSoFar.plan().cost().avoidableLosses().isEmpty()) return bestSoFar;
         var placement = new PacemakerPlacement(pacemakersPlacement.get(), first.analysis());
         Result best = bestSoFar;
-        for (Holds initial : placement.candidates(bestSoFar.plan().analysis(), bestSoFar.plan().cost()))
+        for (Holds initial :
+                placement.candidates(bestSoFar.plan().analysis(), bestSoFar.plan().cost()))
             if (!placement.spared(best.plan().analysis(), best.plan().cost()).isEmpty())
                 best = best.orCheaper(planCandidate(initial));
         return best;

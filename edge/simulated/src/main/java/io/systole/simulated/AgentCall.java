@@ -48,7 +48,8 @@ public record AgentCall(
         var agent = new AgentName(resource.standard(), resource.provider(), resource.type());
         Optional<GuestKind> kind = GuestKind.of(agent, step.attributes());
         boolean skipsScript =
-                lacks(kind, GuestCapability.CHECKED_ARRIVAL) && step.operation().equals(Task.MIGRATE_FROM);
+                lacks(kind, GuestCapability.CHECKED_ARRIVAL)
+                        && step.operation().equals(Task.MIGRATE_FROM);
         // A step has its meta-attributes with underscores in place of dashes.
         boolean waitsInBackground = step.meta(ServiceWait.META.replace('-', '_')).isPresent();
         return new AgentCall(
@@ -66,8 +67,8 @@ public record AgentCall(
                                 .orElse(DEFAULT_TIMEOUT_MILLIS)),
                 ServiceCheck.scripts(step.attributes()).contains(ServiceCheck.SCRIPT)
                         && !skipsScript,
-                        kind,
-                        waitsInBackground);
+                kind,
+                waitsInBackground);
     }
 
     /// Whether the migration's speed and downtime are plain numbers: `VirtualDomain` accepts no units in them.

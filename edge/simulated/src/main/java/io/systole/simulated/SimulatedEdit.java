@@ -1,7 +1,6 @@
 package io.systole.simulated;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.CibStore;
 import io.systole.control.definition.CopyChoice;
 import io.systole.control.definition.Definition;

@@ -68,7 +68,8 @@ record SimulatedHypervisor(
         long afterFirstPass = elapsed - totalMillis * 2 / 3;
         // The time that it would take to copy the rest. For a busy guest it never falls below the
         // pause that the guest needs, so further passes follow after the due time.
-        long backlogMillis = Math.max(neededPause(call).toMillis(), (totalMillis - elapsed) * 2 / 3);
+        long backlogMillis =
+                Math.max(neededPause(call).toMillis(), (totalMillis - elapsed) * 2 / 3);
         long extraPasses = Math.max(0, elapsed - totalMillis) / Math.max(1, backlogMillis);
         return new Copying(
                 new MigrationProgress(

@@ -62,7 +62,8 @@ final class LocalUser {
     private UserRole roleByVisibleAcls() {
         try {
             Set<String> groups = HostGroups.of(name);
-            // To a user outside the group, Pacemaker's tools answer as if there were no cluster. The
+            // To a user outside the group, Pacemaker's tools answer as if there were no cluster.
+            // The
             // socket shows that there is one. Without it, a failure of the tools is reported first.
             if (!groups.contains(HostGroups.OPERATORS) && Files.exists(LocalServer.USUAL_SOCKET))
                 throw outsider();

@@ -57,7 +57,8 @@ final class FenceConfirmCommand extends ClusterCommand {
                             target,
                             toRecover.isEmpty()
                                     ? ""
-                                    : ", and the cluster would recover " + String.join(", ", toRecover),
+                                    : ", and the cluster would recover "
+                                            + String.join(", ", toRecover),
                             risk);
             // The exit codes LIVE and OUTAGE are 10 and 11 in the list above.
             return ExitCodes.LIVE;

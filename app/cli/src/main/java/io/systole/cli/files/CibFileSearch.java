@@ -82,7 +82,8 @@ public final class CibFileSearch {
     /// @param path may point into an archive, as in `report.tar.gz/n1/cib.xml`
     public void search(Path path) {
         searchRoot = path.toString();
-        // A path into an archive does not exist as such: its nearest existing ancestor is the archive.
+        // A path into an archive does not exist as such: its nearest existing ancestor is the
+        // archive.
         Path file = path;
         while (file != null && !Files.exists(file)) file = file.getParent();
         visit(file != null && Files.isRegularFile(file) ? file : path);
@@ -139,7 +140,11 @@ public final class CibFileSearch {
                 ? CompressionFormat.PLAIN
                 : CompressionFormat.of(in)) {
             case GZIP -> unpack(new GZIPInputStream(in, LOOKAHEAD), name, depth);
-            case BZIP2 -> unpack(new BZip2CompressorInputStream(in, /* decompressConcatenated= */ true), name, depth);
+            case BZIP2 ->
+                    unpack(
+                            new BZip2CompressorInputStream(in, /* decompressConcatenated= */ true),
+                            name,
+                            depth);
             case XZ -> unpack(Xz.unpacking(in), name, depth);
             case ZSTD ->
                     throw new IOException("it is compressed by zstd. Unpack it first: zstd -d");

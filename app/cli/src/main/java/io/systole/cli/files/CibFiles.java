@@ -69,7 +69,9 @@ public final class CibFiles {
                         .orElseThrow(() ->
                                 new Failure(
                                         Failure.NO_INPUT,
-                                        problems.isEmpty() ? noCibMessage : String.join("\n", problems)));
+                                        problems.isEmpty()
+                                                ? noCibMessage
+                                                : String.join("\n", problems)));
         problems.forEach(notes::println);
         if (!text.name().equals(title))
             notes.println(
@@ -88,7 +90,8 @@ public final class CibFiles {
                 && CibReader.refusals(root, text.name()).isEmpty()) return root;
         // The user may have given another kind of file; then say what it is.
         var wrongInput = WrongInputDetector.recognise(text);
-        if (wrongInput.isPresent()) throw new Failure(Failure.CONFIGURATION, wrongInput.get().toString());
+        if (wrongInput.isPresent())
+            throw new Failure(Failure.CONFIGURATION, wrongInput.get().toString());
         return switch (parsed) {
             case XmlTreeReader.Parsed.Tree(var root) ->
                     throw new Failure(

@@ -38,12 +38,14 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
     Optional<HostWork.Unfinished> after(HostWork work) throws InterruptedException {
         // An earlier command may already have done the work and begun the reboot.
         Optional<String> formerBoot = MaintenanceRun.formerBoot(cluster.document(), host);
-        if (formerBoot.isPresent() && isLeaving(cluster.view(), formerBoot.get())) return Optional.empty();
+        if (formerBoot.isPresent() && isLeaving(cluster.view(), formerBoot.get()))
+            return Optional.empty();
         Optional<String> reportedBoot = cluster.cluster().prechecks().boot(host);
         if (reportedBoot.isEmpty()) return HostWork.failed(unknownBoot(host));
         String boot = reportedBoot.get();
         Reported<Optional<NodeName>> localHost = cluster.cluster().thisHost();
-        if (localHost instanceof Reported.Unknown(var cause)) return HostWork.failed(unknownHost(cause));
+        if (localHost instanceof Reported.Unknown(var cause))
+            return HostWork.failed(unknownHost(cause));
         // Once its boot id is recorded, a host is refilled after its next boot. For the local host,
         // record the id before the work, because a reboot ends this command. For any other host,
         // record it afterwards, so that the host is not refilled during the work.

@@ -72,7 +72,8 @@ public final class SchedulerStatusText {
             var unfinished = status.exchange().get();
             boolean isOnline = !status.offlineHosts().contains(unfinished.host().value());
             return Optional.of(
-                    "%s Next: `%s`.".formatted(unfinished.sentence(), unfinished.command(isOnline)));
+                    "%s Next: `%s`."
+                            .formatted(unfinished.sentence(), unfinished.command(isOnline)));
         }
         boolean isMixed =
                 !status.stockHosts().isEmpty()

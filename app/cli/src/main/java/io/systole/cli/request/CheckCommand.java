@@ -74,7 +74,8 @@ public final class CheckCommand extends ClusterCommand {
                                                 Failure.USAGE,
                                                 "%s has no check. To set one: systole check %1$s tcp://HOST:PORT"
                                                         .formatted(name))),
-                        givenTimeout.or(() -> configured.map(ServiceCheck::timeout))
+                        givenTimeout
+                                .or(() -> configured.map(ServiceCheck::timeout))
                                 .orElse(ServiceCheck.DEFAULT_TIMEOUT));
         // Without anything to set, the command only runs the existing check.
         if (spec.given().isEmpty() && givenTimeout.isEmpty() && !change.plan.isGiven())

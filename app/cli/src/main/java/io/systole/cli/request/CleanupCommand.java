@@ -65,7 +65,8 @@ public final class CleanupCommand extends ClusterCommand {
         var harmToMigration = cluster.danger(cluster.document());
         if (harmToMigration.isPresent())
             throw new Failure(
-                    ExitCodes.BLOCKED, harmToMigration.get().refusal() + ".\nNothing has been changed.");
+                    ExitCodes.BLOCKED,
+                    harmToMigration.get().refusal() + ".\nNothing has been changed.");
         if (risk.isPresent() && !yes.isGiven())
             RequestExecution.ask("Clean up %s now?".formatted(name), "accept that risk");
         HostControl hosts = cluster.cluster();

@@ -99,7 +99,8 @@ public final class RequestExecution implements RequestSubmission.Requester {
         steps.afterChange();
         if (options.noWait.isGiven()) {
             // Say that the cluster continues, unless nothing was changed and nothing is under way.
-            if (objection.isEmpty() || request.progress(cluster.view()) instanceof Progress.UnderWay)
+            if (objection.isEmpty()
+                    || request.progress(cluster.view()) instanceof Progress.UnderWay)
                 print(request.continuationMessage());
             return CommandLine.ExitCode.OK;
         }

@@ -77,7 +77,8 @@ final class ModificationOptions {
         nodeUp.given().forEach(node -> all.add(new Modification.NodeUp(node)));
         nodeDown.given().forEach(node -> all.add(new Modification.NodeDown(node)));
         nodeFail.given().forEach(node -> all.add(new Modification.NodeFail(node)));
-        // `--fail` differs from `--node-fail` only in that OptionNameValidator refuses unknown nodes.
+        // `--fail` differs from `--node-fail` only in that OptionNameValidator refuses unknown
+        // nodes.
         fail.given().forEach(node -> all.add(new Modification.NodeFail(node)));
         ticketGrant
                 .given()

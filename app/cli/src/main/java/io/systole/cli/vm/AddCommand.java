@@ -78,7 +78,8 @@ final class AddCommand extends ClusterCommand {
                                 id.given(),
                                 directory.given().map(AddCommand::absolute),
                                 stateDirectory.given().map(AddCommand::absolute),
-                                agentParameters, stopped.isGiven(),
+                                agentParameters,
+                                stopped.isGiven(),
                                 force.isGiven()));
         wanted.forEach(it -> importer.add(it, fromFile));
         return importer.run(new RequestExecution(hosts.cluster, change, this));

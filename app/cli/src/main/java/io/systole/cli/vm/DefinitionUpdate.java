@@ -128,15 +128,17 @@ final class DefinitionUpdate {
     /// Plans the update of a definition of which Systole can't be the only writer, for example because the resource agent
     /// overwrites it. The text is only copied, and the CIB gets no version.
     private Result planPlainCopy(
-            ConfiguredVm vm, Definition wanted, String origin, boolean acceptsOutdated, String whyUnmanageable) {
+            ConfiguredVm vm,
+            Definition wanted,
+            String origin,
+            boolean acceptsOutdated,
+            String whyUnmanageable) {
         remarks.add(
                 "Warning: the definition of %s does not follow its disks, because %s."
                         .formatted(vm.id(), whyUnmanageable));
         noteChanges.put(
                 vm.id(),
-                it ->
-                        it.withOutdatedDisks(
-                                WrittenEdit.stillOutdated(it, wanted, acceptsOutdated)));
+                it -> it.withOutdatedDisks(WrittenEdit.stillOutdated(it, wanted, acceptsOutdated)));
         return new Result(
                 wanted,
                 /* storage= */ List.of(),

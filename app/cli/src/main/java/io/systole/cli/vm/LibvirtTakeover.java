@@ -135,7 +135,9 @@ final class LibvirtTakeover {
     private static Definition withUuidAndFirmware(Domain domain) {
         Definition definition = domain.definition();
         return DomainEditor.withUuid(
-                domain.guest().map(it -> DomainEditor.withFirmwareOf(definition, it)).orElse(definition),
+                domain.guest()
+                        .map(it -> DomainEditor.withFirmwareOf(definition, it))
+                        .orElse(definition),
                 domain.guest().map(Definition::uuid).orElseGet(() -> UUID.randomUUID().toString()));
     }
 

@@ -67,8 +67,7 @@ final class RemoveCommand extends ClusterCommand {
                                 attempt++) {
                             awaitStop(execution, request, cluster);
                             Element document = cluster.document();
-                            eraser.change(
-                                    document, ResourceRelease.begin(document, name), attempt);
+                            eraser.change(document, ResourceRelease.begin(document, name), attempt);
                         }
                         eraser.endRelease();
                         // With --no-wait nothing follows the progress, so report the end here.

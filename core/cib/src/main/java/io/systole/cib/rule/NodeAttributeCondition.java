@@ -36,7 +36,8 @@ final class NodeAttributeCondition {
             case DEFINED -> value == null && actual != null;
             case NOT_DEFINED -> value == null && actual == null;
             case EQ, NE, LT, LTE, GT, GTE ->
-                    value != null && comparisonHolds(operator.get(), attributes, actual, value, context);
+                    value != null
+                            && comparisonHolds(operator.get(), attributes, actual, value, context);
         };
     }
 

@@ -81,7 +81,10 @@ final class ResourceValidator {
     private final SpellingSuggestion templates;
     private final SpellingSuggestion metaAttributes =
             new SpellingSuggestion(
-                    Stream.of(BOOLEANS, SCORES, OTHER_META_ATTRIBUTES).flatMap(Set::stream).sorted().toList());
+                    Stream.of(BOOLEANS, SCORES, OTHER_META_ATTRIBUTES)
+                            .flatMap(Set::stream)
+                            .sorted()
+                            .toList());
 
     private ResourceValidator(DefinedNames names, ProblemCollector problems) {
         this.names = names;
@@ -306,7 +309,9 @@ final class ResourceValidator {
 
     /// Unknown meta-attributes are allowed. Only those that look misspelled are reported.
     private void checkMetaAttributeName(Element pair, String subject, String name) {
-        if (BOOLEANS.contains(name) || SCORES.contains(name) || OTHER_META_ATTRIBUTES.contains(name)) return;
+        if (BOOLEANS.contains(name)
+                || SCORES.contains(name)
+                || OTHER_META_ATTRIBUTES.contains(name)) return;
         metaAttributes
                 .nearest(name)
                 .ifPresent(near ->

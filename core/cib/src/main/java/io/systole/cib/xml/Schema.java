@@ -49,7 +49,9 @@ final class Schema {
     /// Returns the schema version. Empty if the CIB declares no schema, an unknown one, or `none`, which means no validation
     /// and no upgrade.
     static Optional<Version> of(Element root) {
-        return root.attribute("validate-with").filter(Schema::isAcceptedSchema).map(Schema::version);
+        return root.attribute("validate-with")
+                .filter(Schema::isAcceptedSchema)
+                .map(Schema::version);
     }
 
     static List<Problem> problems(Element root, String file) {
@@ -65,7 +67,8 @@ final class Schema {
         var schema = root.attribute("validate-with");
         if (schema.isEmpty()) {
             problems.add(
-                    Problem.refusal(file, root.line(), "cib: 'validate-with' is missing", KNOWN_SCHEMAS));
+                    Problem.refusal(
+                            file, root.line(), "cib: 'validate-with' is missing", KNOWN_SCHEMAS));
         } else if (!schema.get().equals("none") && !isAcceptedSchema(schema.get())) {
             problems.add(
                     Problem.refusal(

@@ -173,7 +173,10 @@ public final class XmlTreeReader {
                 }
                 case XMLStreamConstants.COMMENT -> {
                     if (keepsComments && !openElements.isEmpty())
-                        openElements.getLast().children.add(Element.comment(in.getText(), line(in)));
+                        openElements
+                                .getLast()
+                                .children
+                                .add(Element.comment(in.getText(), line(in)));
                 }
                 case XMLStreamConstants.DTD ->
                         throw new Refusal(
@@ -264,7 +267,9 @@ public final class XmlTreeReader {
 
         private Optional<XmlErrorText.OpenTag> innermost() {
             if (openElements.isEmpty()) return Optional.empty();
-            return Optional.of(new XmlErrorText.OpenTag(openElements.getLast().name, openElements.getLast().line));
+            return Optional.of(
+                    new XmlErrorText.OpenTag(
+                            openElements.getLast().name, openElements.getLast().line));
         }
     }
 }

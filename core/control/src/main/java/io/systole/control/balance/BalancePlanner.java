@@ -311,7 +311,8 @@ final class BalancePlanner {
                         .toList();
         if (!live.stream().allMatch(this::mayMigrate)
                 || loadChanges.stream().anyMatch(it -> evidentObstacle(it).isPresent())
-                || !loads.gainsBy(loadChanges, limits)) return reject(move, BalanceObstacle.COMPANIONS);
+                || !loads.gainsBy(loadChanges, limits))
+            return reject(move, BalanceObstacle.COMPANIONS);
         ClusterView next = simulation.afterwards();
         // If the scheduler has work again once the location rule is gone, the move would not last.
         if (!next.isSettled())
@@ -321,7 +322,10 @@ final class BalancePlanner {
         if (!isAsProtected(next, live)) return reject(move, BalanceObstacle.WEAKENS_PROTECTION);
         cluster = next.snapshot();
         return Optional.of(
-                accept(move, loadChanges, live.stream().map(ResourceImpact.Live::resource).toList()));
+                accept(
+                        move,
+                        loadChanges,
+                        live.stream().map(ResourceImpact.Live::resource).toList()));
     }
 
     private boolean mayMigrate(ResourceImpact.Live live) {

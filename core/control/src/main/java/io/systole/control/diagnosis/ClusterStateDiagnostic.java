@@ -56,7 +56,8 @@ public final class ClusterStateDiagnostic {
         // A saved CIB may have masked secrets, so it is not scheduled as a live one.
         Schedule plan = Scheduler.schedule(cluster.cib(), cluster.now(), cluster.policy());
         var diagnostic = new ClusterStateDiagnostic(cluster, fencing, Advisor.of(plan));
-        return Stream.concat(diagnostic.all().stream(), diagnostic.unexpectedlyDown().stream()).toList();
+        return Stream.concat(diagnostic.all().stream(), diagnostic.unexpectedlyDown().stream())
+                .toList();
     }
 
     /// Returns the [#present] dangers, and the risk that two hosts fence each other.
@@ -143,13 +144,15 @@ public final class ClusterStateDiagnostic {
         Optional<UnfinishedExchange> exchange = UnfinishedExchange.in(cluster.document());
         if (exchange.isPresent()) return Stream.of(exchange.get().finding(cluster.document()));
         if (!cluster.observe().isInMaintenanceMode()) return Stream.empty();
-        Function<RemedyFactory, Stream<Remedy>> endMaintenance = it -> it.withoutOption("maintenance-mode");
+        Function<RemedyFactory, Stream<Remedy>> endMaintenance =
+                it -> it.withoutOption("maintenance-mode");
         return Stream.of(
                 Finding.danger(
                         "The whole cluster is in maintenance mode.",
                         "Nothing that fails is started again, and drains and host failures can't be checked. When the mode ends, %s."
                                 .formatted(
-                                        advisor.preview(endMaintenance).orElse("everything stays as it is")),
+                                        advisor.preview(endMaintenance)
+                                                .orElse("everything stays as it is")),
                         NextStep.checked(() -> advisor.confirm(endMaintenance))));
     }
 

@@ -62,7 +62,11 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
     private Element constraint(String resource) {
         return switch (kind) {
             case PIN ->
-                    constraint(PIN_PREFIX + resource, resource, "INFINITY", Ids.ofPreference(resource));
+                    constraint(
+                            PIN_PREFIX + resource,
+                            resource,
+                            "INFINITY",
+                            Ids.ofPreference(resource));
             case AVOID -> {
                 String id = BAN_PREFIX + resource + "-on-" + host;
                 yield constraint(id, resource, "-INFINITY", Ids.ofBan(id));
@@ -131,7 +135,8 @@ public record PlacementPin(Kind kind, NodeName host, Optional<Instant> until) {
     public static List<String> expired(Element document, Instant now) {
         return TemporaryRule.constraints(document).stream()
                 .filter(constraint ->
-                        constraint.id().startsWith(PIN_PREFIX) || constraint.id().startsWith(BAN_PREFIX))
+                        constraint.id().startsWith(PIN_PREFIX)
+                                || constraint.id().startsWith(BAN_PREFIX))
                 .filter(constraint ->
                         LocationRule.end(constraint).filter(end -> !now.isBefore(end)).isPresent())
                 .map(Element::id)

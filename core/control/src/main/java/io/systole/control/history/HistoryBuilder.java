@@ -53,6 +53,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
 
     /// Finds what is new in each CIB, and remembers the earlier ones for that. Null until the first CIB.
     private @Nullable ClusterChanges changeFinder;
+
     private @Nullable JournalEntry last;
 
     /// The CIB on which the latest decision was made; initially the first CIB.
@@ -83,7 +84,8 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
                 FollowedDisks.between(before.update().document(), document, entry.at()));
         news.hosts().forEach(event -> addHostEvent(backdated(event)));
         for (PastOperation operation : news.operations()) addOperation(operation, before, entry);
-        // The removed copies are the incomplete domains that were stopped on the targets of failed migrations.
+        // The removed copies are the incomplete domains that were stopped on the targets of failed
+        // migrations.
         news.removedCopies().forEach(downtimes::followRemoval);
         drains.follow(document, entry.at());
     }
@@ -109,7 +111,8 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     /// Dates the loss of a host back to when the host fell silent. The other hosts can't change the CIB until Corosync gives the
     /// silent host up, even if they have fenced it already.
     private HostEvent backdated(HostEvent event) {
-        // The CIB may show the fencing first, so an event with which resources went down counts too.
+        // The CIB may show the fencing first, so an event with which resources went down counts
+        // too.
         boolean isLoss = event.what() == HostEvent.Kind.LOST || !event.resources().isEmpty();
         if (!isLoss) return event;
         Instant silent = event.at().minus(lossDelay);

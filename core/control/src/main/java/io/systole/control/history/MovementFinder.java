@@ -49,7 +49,8 @@ final class MovementFinder {
             if (arrival.filter(PastOperation::hasSucceeded).isPresent())
                 result = new Result.Done(took(departure, arrival.get()), arrival.get().pause());
             else if (!departure.hasSucceeded()) result = result(departure, departure);
-            else result = arrival.map(it -> result(departure, it)).orElseGet(Result.Unfinished::new);
+            else
+                result = arrival.map(it -> result(departure, it)).orElseGet(Result.Unfinished::new);
             add(
                     Manner.MIGRATED,
                     Optional.of(departure.host()),

@@ -50,7 +50,9 @@ public record PrecheckReports(ReportAttributes attributes, Element document, Ins
         return new HostPrechecks(
                 PrecheckPolicy.problems(results, document),
                 bootIds,
-                CibValues.clusterNodes(document).keySet().stream().filter(this::runsOurScheduler).toList(),
+                CibValues.clusterNodes(document).keySet().stream()
+                        .filter(this::runsOurScheduler)
+                        .toList(),
                 PrecheckPolicy.missed(answers),
                 PrecheckPolicy.autostarts(results),
                 VmFindings.reported(results, document));

@@ -224,7 +224,9 @@ public final class StatusTable {
     /// Returns the members in parentheses, or nothing for a resource outside a group.
     private static String memberList(List<PlacedResource> members) {
         if (members.getFirst().group().isEmpty()) return "";
-        return members.stream().map(PlacedResource::id).collect(Collectors.joining(", ", " (", ")"));
+        return members.stream()
+                .map(PlacedResource::id)
+                .collect(Collectors.joining(", ", " (", ")"));
     }
 
     private String state(VmRow vm) {

@@ -72,7 +72,8 @@ public record VmRow(
         return LeftoverDomain.about(vm, status.troubles()).stream()
                         .anyMatch(it -> it.kind() == LeftoverDomain.Kind.SUSPENDED)
                 || status.findings().stream()
-                        .anyMatch(it -> it.kind() == VmFinding.Kind.PAUSED && it.resource().equals(vm));
+                        .anyMatch(it ->
+                                it.kind() == VmFinding.Kind.PAUSED && it.resource().equals(vm));
     }
 
     private static VmRow of(

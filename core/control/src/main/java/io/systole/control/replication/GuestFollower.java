@@ -110,7 +110,8 @@ public final class GuestFollower {
     public synchronized void update() {
         Instant now = clock.instant();
         // The second condition ends the backoff if the clock has been set back.
-        boolean isBackingOff = now.isBefore(nextAttempt) && nextAttempt.isBefore(now.plus(TOLERATED));
+        boolean isBackingOff =
+                now.isBefore(nextAttempt) && nextAttempt.isBefore(now.plus(TOLERATED));
         // If the helper has answered, polling continues during the backoff, without writing files.
         // A definition that can't be written must not delay the notes about further changes.
         if (isBackingOff && !hasAnswered) return;
@@ -136,7 +137,8 @@ public final class GuestFollower {
     private void poll(boolean writesFiles) throws IOException {
         Element document = cluster.document();
         boolean isCibUnchanged = document == settledCib;
-        if (!isCibUnchanged) candidates = writer.isOnline(document) ? possibleGuests(document) : List.of();
+        if (!isCibUnchanged)
+            candidates = writer.isOnline(document) ? possibleGuests(document) : List.of();
         hasAnswered = false;
         Inspection answer = candidates.isEmpty() ? Inspection.NONE : helper.inspect(candidates);
         hasAnswered = true;

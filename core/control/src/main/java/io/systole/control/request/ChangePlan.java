@@ -108,7 +108,10 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         .filter(it -> !aborted.contains(it.resource()))
                         .toList();
         return new ChangePlan(
-                before, changed, schedule, new ImpactReport(withoutAborted, stays, impact.doubts()));
+                before,
+                changed,
+                schedule,
+                new ImpactReport(withoutAborted, stays, impact.doubts()));
     }
 
     /// Returns the VMs on the drained hosts that wait for a retry after a failed migration. They stay for now, although the

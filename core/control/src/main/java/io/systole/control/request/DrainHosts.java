@@ -51,7 +51,8 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
     public String besidePlan(ChangePlan plan, String refusal) {
         var stays = plan.impact().stays().stream().filter(it -> hosts.contains(it.node())).toList();
         Optional<String> fullText = refusal(plan);
-        if (stays.isEmpty() || !plan.impact().doubts().isEmpty() || fullText.isEmpty()) return refusal;
+        if (stays.isEmpty() || !plan.impact().doubts().isEmpty() || fullText.isEmpty())
+            return refusal;
         String brief =
                 withPartlyHint(
                         "%s can NOT be emptied: %s %s there."
@@ -99,7 +100,9 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
             if (!Drain.isOn(document, host) || !Drain.cancelled(document, host).isEmpty())
                 return Optional.empty();
         return Optional.of(
-                names(hosts, ", ") + (hosts.size() == 1 ? " is" : " are") + " being drained already.");
+                names(hosts, ", ")
+                        + (hosts.size() == 1 ? " is" : " are")
+                        + " being drained already.");
     }
 
     @Override

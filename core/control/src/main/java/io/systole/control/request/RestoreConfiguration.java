@@ -65,8 +65,10 @@ public record RestoreConfiguration(String number, Element earlier, Element seen)
         var secrets = Secrets.of(now, earlier);
         var former = ConfiguredValues.of(restored);
         return ConfiguredValues.of(now).entrySet().stream()
-                .filter(it -> !it.getValue().equals(former.getOrDefault(it.getKey(), it.getValue())))
-                .anyMatch(it -> !it.getValue().equals(secrets.masked(it.getKey().name(), it.getValue())));
+                .filter(it ->
+                        !it.getValue().equals(former.getOrDefault(it.getKey(), it.getValue())))
+                .anyMatch(it ->
+                        !it.getValue().equals(secrets.masked(it.getKey().name(), it.getValue())));
     }
 
     private static List<String> accessRights(Element document) {

@@ -26,7 +26,8 @@ public record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Req
     /// Only ends the drains. Unlike [#in(Snapshot)], it does not check which resources can return without an interruption.
     @Override
     public Element in(Element document, Instant now) {
-        return withDrainsEnded(new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
+        return withDrainsEnded(
+                new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
     }
 
     /// Returns the CIB with the drains ended. For the current host of a maintenance run, this also ends the host's turn.

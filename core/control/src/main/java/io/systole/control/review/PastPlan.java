@@ -73,7 +73,8 @@ final class PastPlan {
     /// @param downThen the resources that are interrupted at the time of `next`
     PastPlan followedBy(
             SavedInput next, Histories itsHistories, Map<String, InterruptionAssessment> downThen) {
-        // The inputs whose plans have begun an interruption that still lasts. If this input is among
+        // The inputs whose plans have begun an interruption that still lasts. If this input is
+        // among
         // them, its plan has been computed, and the plan's other outages are still to come.
         var openInputs = downThen.values().stream().map(InterruptionAssessment::input).toList();
         var stillToCome = new HashMap<>(unfinished);

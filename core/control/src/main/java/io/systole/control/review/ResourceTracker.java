@@ -80,7 +80,8 @@ final class ResourceTracker {
         } else if (state instanceof Overlooked(var host)) {
             // The loss of the host, or a probe there, ends the wrong record. The resource then
             // counts as having been up there, and is judged below.
-            boolean isRecordCorrected = !step.histories().isMember(host) || isOnlyProbed(step, host);
+            boolean isRecordCorrected =
+                    !step.histories().isMember(host) || isOnlyProbed(step, host);
             state = isRecordCorrected ? new Up(host) : firstSeen(step);
         } else if (state instanceof Up(var host) && isRestarted(step)) {
             state = stopped(step, host);
@@ -187,8 +188,7 @@ final class ResourceTracker {
                         .filter(it -> it.host().equals(host) && it.hasSucceeded())
                         .findFirst()
                         .map(PastOperation::began);
-        var planned =
-                step.plan().assessment(resource).filter(_ -> !hasDiedUnplanned(step, host));
+        var planned = step.plan().assessment(resource).filter(_ -> !hasDiedUnplanned(step, host));
         if (planned.isEmpty())
             return new Down(withoutPlan(step, host, stop), /* isPresumed= */ false);
 

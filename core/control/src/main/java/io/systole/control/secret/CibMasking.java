@@ -94,7 +94,9 @@ public final class CibMasking {
                                 secrets.masked(
                                         place.name(),
                                         value,
-                                        value.equals(presentValues.get(place)) ? Secrets.MASK : formerMask))
+                                        value.equals(presentValues.get(place))
+                                                ? Secrets.MASK
+                                                : formerMask))
                 .child("configuration")
                 .orElseThrow();
     }
@@ -116,7 +118,8 @@ public final class CibMasking {
                             if (!mask.find() || isDecoration(value)) return value;
                             var source =
                                     mask.group(1) == null
-                                            ? presentValues : former.computeIfAbsent(
+                                            ? presentValues
+                                            : former.computeIfAbsent(
                                                     mask.group(1),
                                                     number ->
                                                             past.apply(number)

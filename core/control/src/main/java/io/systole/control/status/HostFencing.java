@@ -151,7 +151,8 @@ public record HostFencing(
                 levels.isEmpty() ? devices.stream().map(List::of).toList() : levels) {
             Optional<FencingTrouble> trouble =
                     level.stream()
-                            .flatMap(it -> problemOf(snapshot, host, it, devices, states, bans).stream())
+                            .flatMap(it ->
+                                    problemOf(snapshot, host, it, devices, states, bans).stream())
                             .findFirst();
             if (trouble.isEmpty()) return Optional.empty();
             problems.add(trouble.get());

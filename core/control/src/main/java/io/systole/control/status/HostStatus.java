@@ -79,7 +79,8 @@ public record HostStatus(
     private static HostStatus of(ClusterView view, NodeName host, OptionalLong memory) {
         Element document = view.document();
         HostState state = view.host(host);
-        boolean isDrainedOrRefilling = Drain.isOn(document, host) || state instanceof HostState.Refilling;
+        boolean isDrainedOrRefilling =
+                Drain.isOn(document, host) || state instanceof HostState.Refilling;
         Optional<ShutdownSafety> shutdown =
                 state instanceof HostState.Empty || state instanceof HostState.Off
                         ? Optional.of(view.shutdown(host))
@@ -92,7 +93,9 @@ public record HostStatus(
                 mayShutDown,
                 shutdown.flatMap(it -> ShutdownText.note(host, it)),
                 memory,
-                isDrainedOrRefilling ? Optional.of(drain(document, host, state)) : Optional.empty());
+                isDrainedOrRefilling
+                        ? Optional.of(drain(document, host, state))
+                        : Optional.empty());
     }
 
     private static State toState(HostState state) {

@@ -156,7 +156,8 @@ final class PlacedResources {
                 failedCheck
                         .map(FailedCheck::because)
                         .or(() -> note(status, state))
-                        .or(() -> awaited.map("waits for %s, which is stopped on request"::formatted))
+                        .or(() ->
+                                awaited.map("waits for %s, which is stopped on request"::formatted))
                         .or(() -> skippedMoveNote(id).filter(_ -> state == State.RUNNING))
                         .or(() -> changeNote(states).filter(_ -> isChanged));
         found.add(
@@ -186,7 +187,8 @@ final class PlacedResources {
     private List<NodeName> shownHosts(String id, PrimitiveState status) {
         if (!status.nodes().isEmpty()) return past.withoutStopping(id, status.nodes());
         var pending = status.pending().filter(it -> !it.task().equals(Task.MONITOR));
-        return past.withoutStopping(id, pending.map(PrimitiveState.Pending::node).stream().toList());
+        return past.withoutStopping(
+                id, pending.map(PrimitiveState.Pending::node).stream().toList());
     }
 
     /// Returns the hosts of a VM that runs more than once; empty for any other.

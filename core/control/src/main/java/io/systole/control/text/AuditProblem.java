@@ -51,7 +51,9 @@ public record AuditProblem(List<AuditFinding> findings) {
                             .distinct()
                             .toList();
             if (!hosts.isEmpty())
-                verbsByHosts.computeIfAbsent(NameList.or(hosts), _ -> new ArrayList<>()).add(verb(event));
+                verbsByHosts
+                        .computeIfAbsent(NameList.or(hosts), _ -> new ArrayList<>())
+                        .add(verb(event));
         }
         String condition =
                 verbsByHosts.entrySet().stream()

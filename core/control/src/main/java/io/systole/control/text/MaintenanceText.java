@@ -90,7 +90,8 @@ public final class MaintenanceText {
         // While no host is ready for its work, the run needs the operator only for consent.
         if (readyForWork.isEmpty()) return unaccepted(document);
         // An operator must resume the run if the work has failed or was interrupted, which is any
-        // remark but `ABORTED`. Without a running command, a reboot or an abort needs the operator too.
+        // remark but `ABORTED`. Without a running command, a reboot or an abort needs the operator
+        // too.
         List<Remark> remarks = MaintenanceRun.remarks(cluster, readyForWork.get());
         boolean needsOperator =
                 remarks.stream().anyMatch(it -> it != Remark.ABORTED)

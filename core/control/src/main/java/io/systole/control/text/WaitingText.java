@@ -82,7 +82,9 @@ public final class WaitingText {
 
     private static Optional<String> pendingOperation(PrimitiveState state) {
         return state.pending()
-                .map(it -> "%s of %s on %s".formatted(it.task(), state.id(), it.node()) + timeout(state));
+                .map(it ->
+                        "%s of %s on %s".formatted(it.task(), state.id(), it.node())
+                                + timeout(state));
     }
 
     private static String timeout(PrimitiveState state) {

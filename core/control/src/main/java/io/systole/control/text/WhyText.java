@@ -55,7 +55,8 @@ public final class WhyText {
     /// resources that the scheduler leaves in place.
     private static boolean isChosenByScores(Why why) {
         boolean isInstance = !why.resource().equals(why.outcome().name());
-        return !isInstance && why.causes().stream()
+        return !isInstance
+                && why.causes().stream()
                         .map(Cause::reason)
                         .noneMatch(it ->
                                 it.isHold()

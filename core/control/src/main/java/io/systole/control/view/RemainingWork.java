@@ -72,14 +72,16 @@ final class RemainingWork {
             if (!CibValues.isOnline(cluster.document(), new NodeName(host))) continue;
             for (var history : histories.on(host).entrySet())
                 for (HistoryEntry entry : history.getValue())
-                    if (ActiveOnHost.isPending(entry)) markBusy(history.getKey(), entry.task(), host);
+                    if (ActiveOnHost.isPending(entry))
+                        markBusy(history.getKey(), entry.task(), host);
         }
         for (PrimitiveState state : cluster.observe().primitives())
             if (state.pending().isPresent() && state.migration().route().isPresent())
                 migrating.add(state.id());
         // A VM whose service is still awaited is as busy as one with a pending monitor.
         for (PrimitiveState state : cluster.observe().primitives())
-            state.serviceWait().ifPresent(it -> markBusy(state.id(), Task.MONITOR, it.host().value()));
+            state.serviceWait()
+                    .ifPresent(it -> markBusy(state.id(), Task.MONITOR, it.host().value()));
     }
 
     private void addStep(Step step) {

@@ -215,7 +215,8 @@ public final class UnfinishedMigrations {
                 });
     }
 
-    private static Element changingChild(Element parent, String name, UnaryOperator<Element> change) {
+    private static Element changingChild(
+            Element parent, String name, UnaryOperator<Element> change) {
         return TreeEdit.child(parent, it -> it.is(name), Element.of(name), change);
     }
 }

@@ -101,10 +101,16 @@ public final class VmResources {
         var parameters = new LinkedHashMap<>(Map.of(kind.parameter, vm.file()));
         parameters.putAll(vm.definition().parameters());
         parameters.putAll(
-                commonest(parametersOfOtherVms(kind).map(VmResources::transport).filter(it -> !it.isEmpty()))
+                commonest(
+                                parametersOfOtherVms(kind)
+                                        .map(VmResources::transport)
+                                        .filter(it -> !it.isEmpty()))
                         .orElse(kind.usualTransport()));
         List<String> options =
-                parametersOfOtherVms(kind).map(it -> it.getOrDefault("migrate_options", "")).distinct().toList();
+                parametersOfOtherVms(kind)
+                        .map(it -> it.getOrDefault("migrate_options", ""))
+                        .distinct()
+                        .toList();
         // The pattern's empty branch skips an empty value. `doctor` warns of post-copy and `--p2p`,
         // and `--copy-storage` belongs to VMs with local disks.
         if (options.size() == 1

@@ -119,10 +119,13 @@ public final class UnconfirmedFailureReader {
         boolean isDelayed =
                 options.meta().containsKey("interval-origin")
                         || !options.meta().getOrDefault("start-delay", "0").equals("0");
-        // An alarm shows as a failure in the history, in the monitor's note, or in its node attribute.
-        return !isDelayed || history.failures().stream().anyMatch(it -> it.interval().equals(monitor))
+        // An alarm shows as a failure in the history, in the monitor's note, or in its node
+        // attribute.
+        return !isDelayed
+                || history.failures().stream().anyMatch(it -> it.interval().equals(monitor))
                 || noteOf(monitor).filter(note -> note.alarms() > 0).isPresent()
-                || (attributeValue(attributeName("last-failure", monitor)) > 0 && hasRaisedAlarm(monitor));
+                || (attributeValue(attributeName("last-failure", monitor)) > 0
+                        && hasRaisedAlarm(monitor));
     }
 
     /// Finds the stage of the alarm. A failure is *refuted* once each of the monitors has succeeded after it.

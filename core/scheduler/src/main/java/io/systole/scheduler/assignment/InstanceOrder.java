@@ -69,7 +69,9 @@ final class InstanceOrder implements Comparator<Resource> {
         if (knownA != knownB) return Boolean.compare(knownB, knownA);
         // The parent's counter is the number of its instances that the node has been given so far.
         int byCount =
-                Integer.compare(parentScoresA.get().counter(a.node()), parentScoresB.get().counter(b.node()));
+                Integer.compare(
+                        parentScoresA.get().counter(a.node()),
+                        parentScoresB.get().counter(b.node()));
         if (byCount != 0) return byCount;
         int byFailure = Boolean.compare(hasFailed(a.instance()), hasFailed(b.instance()));
         if (byFailure != 0) return byFailure;

@@ -163,7 +163,9 @@ final class PrimitiveAssigner {
     /// Handles a resource for which the scores leave no node. It gets none, except in the two cases tested here.
     private void placeWithoutCandidate(Primitive primitive, AssignmentMode mode) {
         if (awaitsEndOfBackoff(primitive))
-            context.situation.currentNode(primitive).ifPresent(node -> builder.leaveOn(node, primitive));
+            context.situation
+                    .currentNode(primitive)
+                    .ifPresent(node -> builder.leaveOn(node, primitive));
         else
             hostOfVm(primitive)
                     .ifPresentOrElse(
@@ -274,7 +276,8 @@ final class PrimitiveAssigner {
         boolean inUniqueClone =
                 primitive.parent().orElse(null) instanceof Clone clone && clone.isUnique();
         var condition = builder.of(current);
-        // The current node must be able to run resources; otherwise its own `recordScore` is negative.
+        // The current node must be able to run resources; otherwise its own `recordScore` is
+        // negative.
         return !inUniqueClone
                 && (highest.points() > 0
                         || !context.rebalancing.isWorthwhile(primitive, current, best))

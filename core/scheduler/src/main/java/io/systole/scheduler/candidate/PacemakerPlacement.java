@@ -127,7 +127,9 @@ public final class PacemakerPlacement {
     public List<Primitive> spared(ImpactAnalysis plan, PlanCost cost) {
         return cost.avoidableLosses().stream()
                 .filter(it ->
-                        staysDown(it, plan) ? pacemakersNode(it).isPresent() : pacemakerKeepsRunning(it))
+                        staysDown(it, plan)
+                                ? pacemakersNode(it).isPresent()
+                                : pacemakerKeepsRunning(it))
                 .toList();
     }
 
@@ -145,7 +147,9 @@ public final class PacemakerPlacement {
         Holds forSpared = withDirectedMoves(own.holds(), withPrimaries(spared).stream(), purpose);
         Holds running =
                 withDirectedMoves(
-                        forSpared, nodes.keySet().stream().filter(this::pacemakerKeepsRunning), purpose);
+                        forSpared,
+                        nodes.keySet().stream().filter(this::pacemakerKeepsRunning),
+                        purpose);
         Holds all =
                 withDirectedMoves(running, nodes.keySet().stream(), purpose)
                         .with(/* more= */ List.of(), bansForUnplaced(purpose));

@@ -98,7 +98,8 @@ public final class ColocationScores {
             return switch (ColocationEffect.of(colocation, dependent, primary, placements)) {
                 case NOTHING -> Score.ZERO;
                 case LOCATION -> {
-                    primaryNode.ifPresentOrElse(node -> addOrBan(primary, node), this::subtractFromAll);
+                    primaryNode.ifPresentOrElse(
+                            node -> addOrBan(primary, node), this::subtractFromAll);
                     yield Score.ZERO;
                 }
                 case ROLE -> adjustPromotionPriority(primary, primaryNode);
@@ -249,7 +250,8 @@ public final class ColocationScores {
             if (wrongRole) return Score.ZERO;
             var ownPlace = places.value(dependent, own.get(), colocation.attribute());
             var primaryPlace =
-                    primaryNode.flatMap(node -> places.value(primary, node, colocation.attribute()));
+                    primaryNode.flatMap(
+                            node -> places.value(primary, node, colocation.attribute()));
             boolean promoted = colocation.dependentRole() == Role.PROMOTED;
             Score gained;
             if (SamePlace.isEqual(ownPlace, primaryPlace)) {

@@ -45,7 +45,8 @@ public final class ConstraintIndex {
     private void addOrdering(Ordering ordering) {
         switch (ordering) {
             case Ordering.Pair(var id, var first, var then, var force) -> {
-                if (force == Ordering.Force.MANDATORY) addMandatory(id, first.resource(), then.resource());
+                if (force == Ordering.Force.MANDATORY)
+                    addMandatory(id, first.resource(), then.resource());
                 else if (force != Ordering.Force.MANDATORY_INVERSE)
                     othersByThen
                             .computeIfAbsent(then.resource(), _ -> new ArrayList<>())

@@ -89,7 +89,10 @@ final class TicketReader {
     /// @param constrainedRole the role that needs the ticket: `UNKNOWN` for any role; empty if it is invalid, and the
     ///     constraint is ignored
     private void apply(
-            TicketDefinition definition, String ticket, Resource resource, Optional<Role> constrainedRole) {
+            TicketDefinition definition,
+            String ticket,
+            Resource resource,
+            Optional<Role> constrainedRole) {
         if (constrainedRole.isEmpty()) return;
         Role role = constrainedRole.get();
         Possession possession = possessionOf(ticket);

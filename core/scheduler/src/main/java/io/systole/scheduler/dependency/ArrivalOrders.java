@@ -66,8 +66,10 @@ record ArrivalOrders(
                     comesUp,
                     dependant,
                     dispensable ? OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS) : flags);
-            // A dependant that does not migrate may keep running without a mandatory dependency that
-            // is no clone, but may not start without it. With ONE_WAY its start can't run unless the
+            // A dependant that does not migrate may keep running without a mandatory dependency
+            // that
+            // is no clone, but may not start without it. With ONE_WAY its start can't run unless
+            // the
             // server's can.
             if (dispensable
                     && flags.has(OrderFlag.GATE)

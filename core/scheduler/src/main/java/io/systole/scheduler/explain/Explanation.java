@@ -210,7 +210,9 @@ public final class Explanation {
         activity.health()
                 .failure()
                 .filter(_ -> activity.isActive())
-                .map(it -> new Reason.Unhealthy(primitive.plainName(), it.host(), it.because()).asLeaf())
+                .map(it ->
+                        new Reason.Unhealthy(primitive.plainName(), it.host(), it.because())
+                                .asLeaf())
                 .ifPresent(
                         decided().outcome(primitive).change().isEmpty() || activity.failed()
                                 ? causes::addFirst

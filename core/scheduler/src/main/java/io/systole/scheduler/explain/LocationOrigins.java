@@ -72,7 +72,8 @@ final class LocationOrigins {
         if (id.startsWith(DRBD)) return ConstraintEffects.Source.DRBD;
         boolean isTested =
                 index.definition(id).orElse(null) instanceof LocationDefinition location
-                        && location.rules().stream().anyMatch(it -> !testedAttributes(it).isEmpty());
+                        && location.rules().stream()
+                                .anyMatch(it -> !testedAttributes(it).isEmpty());
         return isTested
                 ? ConstraintEffects.Source.ATTRIBUTE
                 : ConstraintEffects.Source.ADMINISTRATOR;
@@ -140,7 +141,9 @@ final class LocationOrigins {
                 changes.add(now.truncatedTo(ChronoUnit.HOURS).plus(hours, ChronoUnit.HOURS));
         // The instants are copied, because each further evaluation adds to `changes`.
         var later = List.copyOf(changes.tailSet(now, false)).stream();
-        var until = later.filter(it -> applies != RuleEvaluator.passes(rule, contextAt.apply(it))).findFirst();
+        var until =
+                later.filter(it -> applies != RuleEvaluator.passes(rule, contextAt.apply(it)))
+                        .findFirst();
         return List.of(
                 new Reason.Rule(location.id(), node.name(), applies, RuleText.of(rule), until)
                         .causedBy(

@@ -91,7 +91,8 @@ record NodeChoiceExplainer(DecidedPlan decided) {
             if (decided.isPlaced(instance, node)) return answer(instances.name(), instance, node);
         boolean isThereNow =
                 instances.all().stream()
-                        .anyMatch(instance -> decided.situation.of(instance).active().contains(node));
+                        .anyMatch(
+                                instance -> decided.situation.of(instance).active().contains(node));
         var places =
                 instances.all().stream()
                         .flatMap(instance -> decided.place(instance).stream())

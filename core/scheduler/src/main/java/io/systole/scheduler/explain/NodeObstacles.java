@@ -337,7 +337,8 @@ final class NodeObstacles {
                 host(part).ifPresent(partnerNodes::add);
         // The colocation is met if the partner is on the node, or for a negative one if it is not.
         if (apart != partnerNodes.contains(node)) return List.of();
-        if (apart) return List.of(new Reason.PartnerThere(name, node.name(), partnerName, link).asLeaf());
+        if (apart)
+            return List.of(new Reason.PartnerThere(name, node.name(), partnerName, link).asLeaf());
         // If an instance of a promotable partner is on the node, its role is the obstacle.
         // Otherwise the obstacle is whatever keeps the partner off the node.
         var there = parts.stream().filter(it -> host(it).equals(Optional.of(node)));

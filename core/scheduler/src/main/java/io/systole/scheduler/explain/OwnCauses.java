@@ -118,7 +118,8 @@ final class OwnCauses {
     private boolean wasRunningWhenLost(Primitive primitive, Node node) {
         return lostState(situation, node)
                 .flatMap(it -> it.resource(primitive.id()))
-                .flatMap(it -> it.entries().stream().max(Comparator.comparingLong(HistoryEntry::callId)))
+                .flatMap(it ->
+                        it.entries().stream().max(Comparator.comparingLong(HistoryEntry::callId)))
                 .filter(last -> last.exitCode() == ExitCode.OK && !last.task().equals(Task.STOP))
                 .isPresent();
     }
@@ -181,7 +182,9 @@ final class OwnCauses {
         // The member has a setting of its own, which its unmanaged parent overrides.
         // Reason.Leftover is such a forgotten setting, not the leftover of a migration.
         if (owner != primitive && !value.isEmpty())
-            why.add(new Reason.Leftover(primitive.baseId(), attribute, value, owner.baseId()).asLeaf());
+            why.add(
+                    new Reason.Leftover(primitive.baseId(), attribute, value, owner.baseId())
+                            .asLeaf());
         if (primitive.isRemoved() && !options.stopRemoved())
             why.add(option("stop-orphan-resources", "false"));
         var found = new ArrayList<Cause>();

@@ -109,7 +109,11 @@ final class RoleCauses {
         var favouringRival = ScorePart.positiveConstraints(assignment.scores(clone), other);
         if (!favouringRival.isEmpty())
             why.add(
-                    new Reason.Stays(clone.baseId(), other.name(), favouringRival, /* hasChoice= */ true)
+                    new Reason.Stays(
+                                    clone.baseId(),
+                                    other.name(),
+                                    favouringRival,
+                                    /* hasChoice= */ true)
                             .causedBy(new LocationOrigins(decided).of(favouringRival, other)));
         String name = clone.configuredId();
         int most = clone.copies().promotedMax();

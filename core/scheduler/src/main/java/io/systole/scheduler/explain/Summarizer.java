@@ -56,7 +56,8 @@ final class Summarizer {
                 node.isGuest() ? node.launcher().map(Resource::id) : Optional.<String>empty();
         String fenceAction = action.meta().getOrDefault("stonith_action", "");
         return action.reason()
-                .map(reason -> new NodeChange.Fence(fenceAction, node.name(), launcher, reason.words()));
+                .map(reason ->
+                        new NodeChange.Fence(fenceAction, node.name(), launcher, reason.words()));
     }
 
     private void visit(Resource resource) {

@@ -78,7 +78,8 @@ public final class FencingPlanner {
                     && condition.shuttingDown()
                     && !assignment.holds().hasHoldOn(node)
                     && !hasVmWithoutStop(node)) {
-                // The shutdown is left for a later plan while a resource is held on the node, or a VM
+                // The shutdown is left for a later plan while a resource is held on the node, or a
+                // VM
                 // there has no stop to wait for.
                 Action shutdown = shutDown(node);
                 if (isDc) dcDown = Optional.of(shutdown);

@@ -72,7 +72,8 @@ public final class GraphWriter {
                         Math.min(
                                 priorityLimit,
                                 action.resource().map(assignment::priority).orElse(0)));
-        synapses.add(new Synapse(synapses.size(), priority, steps.write(action, arrives), inputIds));
+        synapses.add(
+                new Synapse(synapses.size(), priority, steps.write(action, arrives), inputIds));
     }
 
     /// Returns the steps that others wait for, but that are not in the graph.

@@ -85,7 +85,8 @@ final class NeededResources {
             for (Node node : nodes)
                 for (Need need : needs.of(dependant))
                     if (!need.whenPromoted() || staysPromoted(dependant))
-                        for (Primitive endangered : partsGoingDown(node, need)) hold(endangered, dependant, node);
+                        for (Primitive endangered : partsGoingDown(node, need))
+                            hold(endangered, dependant, node);
             if (isPlanned(dependant, Task.MIGRATE_FROM)) {
                 holdInstancesElsewhere(dependant);
                 // An ordering with a minimum also applies on the migration's target.
@@ -107,7 +108,10 @@ final class NeededResources {
             if (need.resource() instanceof Clone && !need.whenPromoted())
                 for (Primitive endangered : partsGoingDown(source, need))
                     if (!situation.of(endangered).active().contains(source))
-                        hold(endangered, dependant, review.assignment().node(dependant).orElse(source));
+                        hold(
+                                endangered,
+                                dependant,
+                                review.assignment().node(dependant).orElse(source));
     }
 
     /// Returns the nodes on which the resource runs or may run, except those on which the plan stops it.
@@ -195,7 +199,10 @@ final class NeededResources {
                         .count();
         return lacking <= 0 || moving > lacking
                 ? List.of()
-                : leaving.stream().sorted(comparing(this::isOnNodeShuttingDown)).limit(lacking).toList();
+                : leaving.stream()
+                        .sorted(comparing(this::isOnNodeShuttingDown))
+                        .limit(lacking)
+                        .toList();
     }
 
     /// Whether the resource is a group that is only partly up, and so does not count for a minimum.

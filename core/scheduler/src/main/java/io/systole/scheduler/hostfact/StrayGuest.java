@@ -80,7 +80,8 @@ public record StrayGuest(
     private UncertainVm.CleanUp effectOfCleanUp() {
         // The probes would find both guests, and the VM would be restarted.
         if (runsTwice()) return UncertainVm.CleanUp.RESTARTS;
-        // The probes would miss a hidden guest, so only the host's report would prevent a second start.
+        // The probes would miss a hidden guest, so only the host's report would prevent a second
+        // start.
         return isHidden ? UncertainVm.CleanUp.LEAVES_REPORT : UncertainVm.CleanUp.HARMLESS;
     }
 }

@@ -42,7 +42,9 @@ final class ResourceOptionsReader {
                 unique,
                 promotable,
                 multipleActive(meta),
-                isWordDefault(meta, "resource-stickiness") ? 0 : score(meta, "resource-stickiness", 0),
+                isWordDefault(meta, "resource-stickiness")
+                        ? 0
+                        : score(meta, "resource-stickiness", 0),
                 migrationThreshold(meta),
                 requires(definition, meta),
                 // As in Pacemaker, `reconnect_interval` replaces `failure-timeout`.

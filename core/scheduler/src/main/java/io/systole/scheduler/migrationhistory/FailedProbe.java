@@ -31,7 +31,8 @@ public final class FailedProbe {
         if (status.isUneventful(resource)) return false;
         var entries = status.entries(host, resource);
         return isFailedProbeOrStop(latestResult(entries))
-                && (entries.stream().noneMatch(FailedProbe::impliesStart) || isStopAfterDeparture(entries))
+                && (entries.stream().noneMatch(FailedProbe::impliesStart)
+                        || isStopAfterDeparture(entries))
                 && status.nodes().stream()
                         .filter(other -> !other.equalsIgnoreCase(host))
                         .filter(isReachable)

@@ -222,7 +222,9 @@ public final class UncertainMigrations {
                 || reachabilityOf(source) != NodeReachability.REACHABLE
                 || reachabilityOf(target) != NodeReachability.REACHABLE) return false;
         var onTarget = nodeReport(attempt, target, subject);
-        return onTarget.hasArrived() && !onTarget.isSettled() && onTarget.answer() == ProbeAnswer.RUNS;
+        return onTarget.hasArrived()
+                && !onTarget.isSettled()
+                && onTarget.answer() == ProbeAnswer.RUNS;
     }
 
     /// Whether `migrate_to` is still running, and a probe has already found the resource on the target. This happens when the DC

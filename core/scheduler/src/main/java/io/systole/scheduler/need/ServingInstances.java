@@ -85,7 +85,8 @@ public final class ServingInstances {
         var to = assignment.node(dependant);
         if (to.isEmpty()) return ServedBy.NOTHING;
         var local = afterTransition(supplier.resource(), supplier.task(), to.get());
-        // An instance of a cloned group is only partly up if the group has more members than `local`.
+        // An instance of a cloned group is only partly up if the group has more members than
+        // `local`.
         boolean lacksMember =
                 supplier.resource() instanceof Clone clone
                         && clone.children().stream()

@@ -115,8 +115,10 @@ final class InstanceNotificationPlanner {
                 node.get().isPacemakerRemote()
                         && start.filter(action -> !action.isRunnable()).isPresent();
         if (cannotStartOnRemoteNode) return;
-        boolean runsBeforehand = task.equals(Task.PROMOTE) || start.filter(Action::isRequired).isEmpty();
-        if (runsBeforehand) notify(primitive, NotificationPhase.PRE, task, node.get(), phases, pairs);
+        boolean runsBeforehand =
+                task.equals(Task.PROMOTE) || start.filter(Action::isRequired).isEmpty();
+        if (runsBeforehand)
+            notify(primitive, NotificationPhase.PRE, task, node.get(), phases, pairs);
         notify(primitive, NotificationPhase.POST, task, node.get(), phases, pairs);
     }
 

@@ -81,7 +81,8 @@ public record RunningMigration(
                 GuestKind.of(vm.agent(), parameters)
                         .filter(it -> it.has(GuestCapability.ABORT))
                         .isPresent();
-        // An instance of an anonymous clone (not `isUnique`) counts as unsupported, whatever its agent.
+        // An instance of an anonymous clone (not `isUnique`) counts as unsupported, whatever its
+        // agent.
         if (!isSupported || !vm.isUnique()) return Optional.of(Obstacle.AGENT);
         if (TransferMode.of(parameters) == TransferMode.POST_COPY)
             return Optional.of(Obstacle.POST_COPY);
@@ -99,7 +100,8 @@ public record RunningMigration(
         if (hasOnFail) return Optional.of(Obstacle.ON_FAIL);
         if (!situation.of(vm).managed() || situation.of(vm).failed())
             return Optional.of(Obstacle.NOT_HEALTHY);
-        boolean sourceStays = situation.of(source).isClean() && !situation.of(source).shuttingDown();
+        boolean sourceStays =
+                situation.of(source).isClean() && !situation.of(source).shuttingDown();
         return sourceStays ? Optional.empty() : Optional.of(Obstacle.SOURCE_LEAVES);
     }
 }

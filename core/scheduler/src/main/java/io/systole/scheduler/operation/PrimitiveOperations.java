@@ -231,7 +231,8 @@ final class PrimitiveOperations {
                         : Optional.empty();
         for (Node node : List.copyOf(activity.active())) {
             if (isExpected(node, restarting)) continue;
-            if (resumedTarget.filter(node::equals).isPresent() && assigned.equals(resumedTarget)) continue;
+            if (resumedTarget.filter(node::equals).isPresent() && assigned.equals(resumedTarget))
+                continue;
             Action stop =
                     draft.obtain(
                             resource,

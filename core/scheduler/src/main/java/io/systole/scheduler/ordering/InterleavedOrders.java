@@ -53,7 +53,8 @@ final class InterleavedOrders {
     boolean relate(Action first, Action then, OrderFlag flag, BiConsumer<Action, Action> rule) {
         // After a stop or demotion, partners are matched by the nodes on which they run now.
         // Otherwise they are matched by their assigned nodes.
-        boolean byCurrentNode = first.key().endsWith("_stopped_0") || first.key().endsWith("_demoted_0");
+        boolean byCurrentNode =
+                first.key().endsWith("_stopped_0") || first.key().endsWith("_demoted_0");
         boolean changed = false;
         for (Resource instance : instances(then.resource().orElseThrow())) {
             var partner = findPartner(first.resource().orElseThrow(), instance, byCurrentNode);
@@ -85,7 +86,8 @@ final class InterleavedOrders {
     /// and any other task is the container's.
     private Optional<Action> laterAction(Resource instance, TaskName task) {
         TaskName instanceTask = task.atomic();
-        boolean concernsRole = instanceTask.equals(Task.PROMOTE) || instanceTask.equals(Task.DEMOTE);
+        boolean concernsRole =
+                instanceTask.equals(Task.PROMOTE) || instanceTask.equals(Task.DEMOTE);
         return draft.newest(concernsRole ? inside(instance) : instance, task);
     }
 
@@ -134,7 +136,8 @@ final class InterleavedOrders {
         return Optional.empty();
     }
 
-    private Optional<Resource> instanceOn(Node node, List<Resource> candidates, boolean byCurrentNode) {
+    private Optional<Resource> instanceOn(
+            Node node, List<Resource> candidates, boolean byCurrentNode) {
         for (Resource candidate : candidates) {
             if (!isBlocked(candidate)
                     && nodeOf(candidate, byCurrentNode).filter(node::equals).isPresent()) {

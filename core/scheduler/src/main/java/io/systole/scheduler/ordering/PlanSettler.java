@@ -68,8 +68,8 @@ public final class PlanSettler {
     private static void disableContradictions(PlanDraft draft, ActionInputs inputs) {
         for (Action then : draft.actions().reversed())
             for (Relation relation : then.before())
-                if (ordersLauncherAfterItsGuestNode(relation, then) || awaitsOwnCapacity(relation, then, inputs))
-                    relation.disable();
+                if (ordersLauncherAfterItsGuestNode(relation, then)
+                        || awaitsOwnCapacity(relation, then, inputs)) relation.disable();
     }
 
     /// Whether a migration waits for capacity that is freed only after this same migration. Orders that wait for capacity

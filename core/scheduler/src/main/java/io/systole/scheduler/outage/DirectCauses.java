@@ -123,9 +123,7 @@ final class DirectCauses {
                         .filter(it -> !activity.migrations().leftovers().contains(it))
                         .count();
         boolean isActiveTwice =
-                activeNodes > 1
-                        && activity.halfDone().isEmpty()
-                        && !activity.isLocationUncertain();
+                activeNodes > 1 && activity.halfDone().isEmpty() && !activity.isLocationUncertain();
         if (isActiveTwice) return Optional.of(InterruptionCause.ACTIVE_TWICE);
         if (resource.isRemoved()) return Optional.of(InterruptionCause.REMOVED);
         if (resource.targetRole() == Role.STOPPED) return Optional.of(InterruptionCause.DISABLED);
@@ -139,7 +137,8 @@ final class DirectCauses {
         if (isStoppedByDrain(resource)) return Optional.of(InterruptionCause.DRAIN_STOPS);
         if (displaced.contains(resource) && effects.live(resource).isEmpty())
             return Optional.of(InterruptionCause.DISPLACED);
-        if (isInterruptedByChange(resource)) return Optional.of(InterruptionCause.DEFINITION_CHANGED);
+        if (isInterruptedByChange(resource))
+            return Optional.of(InterruptionCause.DEFINITION_CHANGED);
         return activity.startPending()
                 ? Optional.of(InterruptionCause.START_UNFINISHED)
                 : Optional.empty();

@@ -104,7 +104,9 @@ public final class Holds {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Holds that && fixedPlacements.equals(that.fixedPlacements) && bans.equals(that.bans);
+        return other instanceof Holds that
+                && fixedPlacements.equals(that.fixedPlacements)
+                && bans.equals(that.bans);
     }
 
     @Override

@@ -57,9 +57,8 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
         if (relation.has(OrderFlag.FIRST_NOT_MIGRATING) && first.isMigratable()) return false;
         // As in Pacemaker, a mere sequence doesn't wait for a stop that belongs to a live
         // migration.
-        if (relation.flags().isJust(OrderFlag.PLAIN)
-                && first.isMigratable()
-                && isStop(first)) return false;
+        if (relation.flags().isJust(OrderFlag.PLAIN) && first.isMigratable() && isStop(first))
+            return false;
         if (relation.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET))
             return acceptsCapacity(relation, first, then);
         // Such an order applies only if `first` is required and on the same node.

@@ -68,7 +68,9 @@ public final class MigrationPriority {
                                         && !(it.top() instanceof Clone));
         if (!isAnyDown) return actions;
         // The sort is stable and puts false before true, so only the migrations change their place.
-        return actions.stream().sorted(Comparator.comparing(MigrationPriority::isMigrateTo)).toList();
+        return actions.stream()
+                .sorted(Comparator.comparing(MigrationPriority::isMigrateTo))
+                .toList();
     }
 
     private static boolean isMigrateTo(Action action) {

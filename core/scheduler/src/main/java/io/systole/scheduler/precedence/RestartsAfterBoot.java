@@ -55,7 +55,8 @@ public final class RestartsAfterBoot {
         boolean hasChanged = false;
         for (Resource resource : situation.inventory().all()) {
             if (!(resource instanceof Primitive dependant)) continue;
-            if (!situation.of(dependant).isActive() && isProbed(dependant)) orderProbesBeforeBoots(dependant);
+            if (!situation.of(dependant).isActive() && isProbed(dependant))
+                orderProbesBeforeBoots(dependant);
             if (!mayRestart(dependant)) continue;
             List<Action> boots = boots(dependant);
             if (boots.isEmpty()

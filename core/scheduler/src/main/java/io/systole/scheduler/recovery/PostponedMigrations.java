@@ -57,7 +57,8 @@ public final class PostponedMigrations {
                         .filter(vm ->
                                 analysis.chosen(vm).stream()
                                         .noneMatch(it ->
-                                                it.is(Task.MIGRATE_TO) && urgentOrAwaited.contains(it)));
+                                                it.is(Task.MIGRATE_TO)
+                                                        && urgentOrAwaited.contains(it)));
         return Stream.of(holds(withQueued(), givesWayTo), holds(notAwaited, givesWayTo))
                 .filter(it -> !it.isEmpty())
                 .distinct()

@@ -114,7 +114,10 @@ public final class OperationDigests {
         // restart digest.
         var recordedRestart =
                 rescheduled ? Optional.of(NEVER_EQUAL) : entry.attribute("op-restart-digest");
-        var restart = rescheduled && present.restart.isEmpty() ? Optional.of(present.full) : present.restart;
+        var restart =
+                rescheduled && present.restart.isEmpty()
+                        ? Optional.of(present.full)
+                        : present.restart;
         if (restart.isPresent()
                 && recordedRestart.isPresent()
                 && !restart.get().matches(recordedRestart.get())) {

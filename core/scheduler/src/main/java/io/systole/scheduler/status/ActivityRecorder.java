@@ -28,8 +28,7 @@ final class ActivityRecorder {
         var activity = builder.of(resource);
         if (activity.active.contains(node.node)) return;
         activity.active.add(node.node);
-        if (resource instanceof Primitive primitive)
-            addToNode(primitive, activity, node, failed);
+        if (resource instanceof Primitive primitive) addToNode(primitive, activity, node, failed);
 
         // An unmanaged resource is tied to its node by a score. As in Pacemaker, `multiple-active`
         // does not apply to it, and its ancestors are only marked as active.

@@ -108,7 +108,8 @@ final class HistoryReader {
         // With `on-change=keep`, a change monitor tests changed parameters instead of a restart.
         if (ChangeMonitor.isAmong(entries)) {
             entries = ChangeMonitor.withoutOutdated(entries);
-            inconclusive = InconclusiveChange.read(builder.inventoryBuilder, resource, node.node, entries);
+            inconclusive =
+                    InconclusiveChange.read(builder.inventoryBuilder, resource, node.node, entries);
             if (inconclusive.isPresent()) activity.changeDoubt = inconclusive;
             entries = InconclusiveChange.counted(entries, inconclusive.isPresent());
         }

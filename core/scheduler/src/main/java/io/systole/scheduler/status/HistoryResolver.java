@@ -171,7 +171,8 @@ final class HistoryResolver {
         for (Resource instance : clone.children()) {
             var where = whereIs(instance);
             if (where.isEmpty()) {
-                if (free.isPresent() || isAlreadyActiveHere || builder.of(instance).blocked) continue;
+                if (free.isPresent() || isAlreadyActiveHere || builder.of(instance).blocked)
+                    continue;
                 var member = member(instance, base);
                 if (isReservedForMigration(instance)) {
                     if (reserved.isEmpty()) reserved = member;

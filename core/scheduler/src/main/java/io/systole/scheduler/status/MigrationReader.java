@@ -152,7 +152,8 @@ final class MigrationReader {
 
     private Optional<HistoryEntry> arrival(HistoryEntry departure, MigrationRoute route) {
         return status.arrival(name(), route)
-                .filter(it -> !matchesHalves || HistoryOrder.compareAcrossNodes(it, departure) >= 0);
+                .filter(it ->
+                        !matchesHalves || HistoryOrder.compareAcrossNodes(it, departure) >= 0);
     }
 
     /// Whether an operation other than a monitor was run there after this entry.

@@ -120,7 +120,8 @@ final class MigrationStates {
         boolean mustStop =
                 (activity.requestedRole == Role.STOPPED || resource.isRemoved())
                         && !(inDoubt.orElse(null) instanceof MigrationState.Unseen);
-        if (isManagedAndActive && mustStop) inDoubt.ifPresent(it -> stopOnPossibleNodes(activity, it));
+        if (isManagedAndActive && mustStop)
+            inDoubt.ifPresent(it -> stopOnPossibleNodes(activity, it));
         if (!isManagedAndActive || mustStop)
             return status(
                     activity,

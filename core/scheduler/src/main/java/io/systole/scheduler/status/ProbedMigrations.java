@@ -193,8 +193,9 @@ final class ProbedMigrations {
                     activity.failureIgnored
                             && onFail == OnFail.IGNORE
                             && activity.role == Role.STOPPED;
-            if (isIgnoredStopFailure || onFail == OnFail.BLOCK || !isOnlyFailedProbe(resource, node.node))
-                return onFail;
+            if (isIgnoredStopFailure
+                    || onFail == OnFail.BLOCK
+                    || !isOnlyFailedProbe(resource, node.node)) return onFail;
             // Only a failed probe suggests that it runs here, and it is known to run elsewhere. It
             // gets a stop here, but is not restarted for being active twice.
             failedProbes.computeIfAbsent(resource, _ -> new ArrayList<>()).add(node.node);

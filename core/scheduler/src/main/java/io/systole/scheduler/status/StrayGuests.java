@@ -77,7 +77,9 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
             return stray.fact().isHidden() || isProbedSince(vm, stray)
                     ? List.of()
                     : List.of(stray.host());
-        return otherHosts.stream().filter(it -> activity.failed && !hasJustBeenProbed(vm, it)).toList();
+        return otherHosts.stream()
+                .filter(it -> activity.failed && !hasJustBeenProbed(vm, it))
+                .toList();
     }
 
     private boolean hasJustBeenProbed(Primitive vm, Node host) {

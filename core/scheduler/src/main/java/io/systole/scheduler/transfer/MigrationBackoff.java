@@ -96,7 +96,8 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
                         isOver,
                         /* hasMigratedSince= */ lastSuccess(all) > failedAt,
                         wasRestarted,
-                        /* lastFailure= */ lastFailed.filter(_ -> !wasAborted)
+                        /* lastFailure= */ lastFailed
+                                .filter(_ -> !wasAborted)
                                 .map(RecordedMigration::entry),
                         /* lastingError= */ RetainedMigrationError.of(
                                 inventoryBuilder.cib().root(),

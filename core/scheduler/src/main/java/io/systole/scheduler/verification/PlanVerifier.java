@@ -142,7 +142,8 @@ public final class PlanVerifier {
         // The user is still on the same node when the step runs.
         boolean sharesNode = copy.node == user.node && !order.precedes(user.departure(), down);
         boolean isForShutdown =
-                situation.of(copy.node).shuttingDown() && (!sharesNode || isUnmanagedOrBlocked(user));
+                situation.of(copy.node).shuttingDown()
+                        && (!sharesNode || isUnmanagedOrBlocked(user));
         boolean isForced = isForRecovery(down) || isForShutdown;
         // A user that the cluster may not stop would hold up the recovery or shutdown forever.
         if ((isForced || situation.of(user.node).shuttingDown()) && isUnmanagedOrBlocked(user))

@@ -98,7 +98,8 @@ public record Audit(
                                         .thenComparing(EventImpact::event))
                         .toList();
 
-        var drafts = draftFindings(cib, trials.stream().filter(it -> it.policy() == policy).toList());
+        var drafts =
+                draftFindings(cib, trials.stream().filter(it -> it.policy() == policy).toList());
         var searches =
                 drafts.stream()
                         .limit(MAX_ADVISED_FINDINGS)
@@ -199,7 +200,14 @@ public record Audit(
                                 ? new Goal.Runs(name, /* copies= */ 1)
                                 : new Goal.Spared(name, it.from());
                 affected.computeIfAbsent(origin, _ -> new ArrayList<>())
-                        .add(new AffectedResource(impact, it.resource(), root, it.because(), it.rules(), goal));
+                        .add(
+                                new AffectedResource(
+                                        impact,
+                                        it.resource(),
+                                        root,
+                                        it.because(),
+                                        it.rules(),
+                                        goal));
             }
             for (EventImpact.Unpromoted it : impact.unpromoted())
                 affected.computeIfAbsent(
@@ -217,8 +225,7 @@ public record Audit(
             // instances come last, because they stay only for the VMs that need them.
             var stays =
                     impact.stays().stream()
-                            .sorted(
-                                    Comparator.comparing(Audit::isCloneInstance))
+                            .sorted(Comparator.comparing(Audit::isCloneInstance))
                             .toList();
             for (HeldResource it : stays) {
                 var origin =

@@ -47,7 +47,9 @@ final class EventSimulator {
                                             && !(it.healthy() && it.before().equals(List.of(host))))
                             .map(Outcome::resource)
                             .collect(Collectors.toSet());
-            return outages.stream().filter(it -> !interruptedAnyway.contains(it.resource())).toList();
+            return outages.stream()
+                    .filter(it -> !interruptedAnyway.contains(it.resource()))
+                    .toList();
         }
     }
 

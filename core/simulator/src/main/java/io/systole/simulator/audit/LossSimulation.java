@@ -137,7 +137,8 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
                         plan.impact().outages().forEach(it -> later.put(it.resource(), it)));
         Schedule last = forecast.last();
         for (PrimitiveState end : last.explanation().observation().primitives()) {
-            // In a simulation a lost remote node is back as soon as it has been fenced. Its connection
+            // In a simulation a lost remote node is back as soon as it has been fenced. Its
+            // connection
             // and the resources that run on it again must not count as recovered.
             if (host.isSame(end.id()) || end.nodes().contains(host)) continue;
             Optional<NodeName> node = end.nodes().stream().findFirst();

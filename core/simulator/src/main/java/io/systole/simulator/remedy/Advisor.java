@@ -251,7 +251,8 @@ public final class Advisor {
         var direct = why.causes().stream().map(Cause::reason).toList();
         if (direct.stream().anyMatch(Reason::isInDoubt)) return Optional.empty();
         boolean isRemoved = direct.stream().anyMatch(Reason.Removed.class::isInstance);
-        boolean shouldStop = isRemoved || direct.stream().anyMatch(Reason.Disabled.class::isInstance);
+        boolean shouldStop =
+                isRemoved || direct.stream().anyMatch(Reason.Disabled.class::isInstance);
         if (shouldStop && !outcome.after().isEmpty()) return Optional.of(new Goal.Stopped(name));
         if (isRemoved) return Optional.empty();
         // The resource runs, but some node lacks a declared capacity.

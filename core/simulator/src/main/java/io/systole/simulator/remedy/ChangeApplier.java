@@ -159,7 +159,8 @@ final class ChangeApplier {
 
     /// Sets both the permanent and the transient attribute. A transient value would hide the permanent one, and only configured
     /// nodes have permanent ones.
-    private static Element withNodeAttribute(Element root, NodeName node, String name, String value) {
+    private static Element withNodeAttribute(
+            Element root, NodeName node, String name, String value) {
         UnaryOperator<Element> set = it -> withPair(it, "instance_attributes", name, value);
         return changeNodeState(
                 within(root, "nodes", isNode(node), set),
@@ -271,7 +272,8 @@ final class ChangeApplier {
     }
 
     /// Changes the node's `node_state`, if there is one.
-    private static Element changeNodeState(Element root, NodeName node, UnaryOperator<Element> change) {
+    private static Element changeNodeState(
+            Element root, NodeName node, UnaryOperator<Element> change) {
         return root.changingChild("status", it -> TreeEdit.existingChild(it, isNode(node), change));
     }
 

@@ -77,16 +77,20 @@ final class DrainSimulator {
     /// other is worse if a running resource now blocks it, or if it leaves more resources down.
     private boolean isWorse(Drain withRemedy, NodeName host, boolean mayHold) {
         if (withRemedy.isClean()) return false;
-        Drain before = drainsWithoutRemedy.computeIfAbsent(host, _ -> simulateDrain(planAtRest(), host));
+        Drain before =
+                drainsWithoutRemedy.computeIfAbsent(host, _ -> simulateDrain(planAtRest(), host));
         Set<String> running = active(planAtRest(), _ -> true);
         // A resource on a lost host is down whatever the remedy does.
         Set<String> reachable = active(planAtRest(), it -> !planAtRest().explanation().isLost(it));
         boolean wasBlocked = !before.remaining().isEmpty();
         boolean isBlocked = !Collections.disjoint(withRemedy.remaining(), running);
-        // The remedy is meant to hold, and holds a resource that the drain would otherwise leave down.
-        boolean isBlockIntended = mayHold && !Collections.disjoint(before.down(), withRemedy.remaining());
+        // The remedy is meant to hold, and holds a resource that the drain would otherwise leave
+        // down.
+        boolean isBlockIntended =
+                mayHold && !Collections.disjoint(before.down(), withRemedy.remaining());
         boolean leavesMoreDown =
-                withRemedy.down().stream().filter(reachable::contains).count() > before.down().size();
+                withRemedy.down().stream().filter(reachable::contains).count()
+                        > before.down().size();
         return !wasBlocked && ((isBlocked && !isBlockIntended) || leavesMoreDown);
     }
 

@@ -39,7 +39,8 @@ final class PlacementRemedies {
     /// on `node`, they are a stickiness 100 points above that score, or a pin if the goal names a node. Otherwise they are
     /// a move, or a pin.
     Stream<Remedy> prefer(String resource, NodeName node, Score other) {
-        var currentNodes = plan.outcomes(resource).stream().flatMap(it -> it.before().stream()).toList();
+        var currentNodes =
+                plan.outcomes(resource).stream().flatMap(it -> it.before().stream()).toList();
         if (currentNodes.contains(node))
             return Stream.concat(
                     when(

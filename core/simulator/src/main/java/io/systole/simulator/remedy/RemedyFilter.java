@@ -71,7 +71,9 @@ final class RemedyFilter {
                         goal,
                         step,
                         consequences(
-                                step, result, mayWorsenDrains ? present.drains().untriedHosts() : 0)));
+                                step,
+                                result,
+                                mayWorsenDrains ? present.drains().untriedHosts() : 0)));
     }
 
     private boolean cleansFenceDevice(Remedy remedy) {
@@ -128,6 +130,7 @@ final class RemedyFilter {
                                         && !interrupted.contains(it)
                                         && !interruptedInWhatIf.contains(it))
                         .toList();
-        return new Consequences(result, otherChanges, interrupted, interruptedInWhatIf, untriedHosts);
+        return new Consequences(
+                result, otherChanges, interrupted, interruptedInWhatIf, untriedHosts);
     }
 }

@@ -485,7 +485,10 @@ final class RemedyFinder {
                                     .orElse(follows.resource());
                     String condition =
                             "if %s can run without %s%s"
-                                    .formatted(then, order.attribute("first", other.name()), forAWhile);
+                                    .formatted(
+                                            then,
+                                            order.attribute("first", other.name()),
+                                            forAWhile);
                     List<String> later = configured.laterInSets(order);
                     // A chain of VMs usually only staggers their starts.
                     boolean isChain = later.size() > 1 && configured.isVm(other.name());

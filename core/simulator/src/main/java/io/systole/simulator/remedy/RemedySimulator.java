@@ -96,7 +96,8 @@ final class RemedySimulator {
 
     /// Returns the result of applying these remedies together.
     Attempt of(List<Remedy> remedies) {
-        return attempts.computeIfAbsent(remedies.stream().map(Remedy::change).toList(), this::attempt);
+        return attempts.computeIfAbsent(
+                remedies.stream().map(Remedy::change).toList(), this::attempt);
     }
 
     boolean reaches(Goal goal, List<Remedy> remedies) {
@@ -115,7 +116,8 @@ final class RemedySimulator {
                         attempt.earlier().stream(),
                         attempt.schedule().explanation().outcomes().stream())
                 .filter(it ->
-                        it.change().isPresent() || (!it.healthy() && startedOriginally.contains(it.name())))
+                        it.change().isPresent()
+                                || (!it.healthy() && startedOriginally.contains(it.name())))
                 .filter(it ->
                         !attempt.schedule().input().cib().resources().isFenceDevice(it.name()))
                 .filter(it -> !withoutRemedies.contains(comparableParts(it)))
@@ -140,14 +142,18 @@ final class RemedySimulator {
                         .collect(Collectors.toSet());
         return changes(remedies).stream()
                 .filter(it -> !it.before().stream().allMatch(original.explanation()::isLost))
-                .filter(it -> it.disturbed() && !withoutRemedies.contains(List.of(it.name(), it.before())))
+                .filter(it ->
+                        it.disturbed()
+                                && !withoutRemedies.contains(List.of(it.name(), it.before())))
                 .toList();
     }
 
     /// Returns the hosts that are fenced only with the remedies. Unfencing (the action `on`) does not count.
     List<NodeName> fenced(List<Remedy> remedies) {
         var withoutRemedies = fenced(original);
-        return fenced(of(remedies).schedule()).stream().filter(it -> !withoutRemedies.contains(it)).toList();
+        return fenced(of(remedies).schedule()).stream()
+                .filter(it -> !withoutRemedies.contains(it))
+                .toList();
     }
 
     private static List<NodeName> fenced(Schedule plan) {

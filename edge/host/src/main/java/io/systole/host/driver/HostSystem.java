@@ -90,7 +90,8 @@ record HostSystem(Programs programs, Path root) {
         var found = new ArrayList<RootProcess>();
         try (var directories = Files.newDirectoryStream(root.resolve("proc"), "[0-9]*")) {
             for (Path directory : directories) {
-                var process = new RootProcess(directory, nulSeparated(directory.resolve("cmdline")));
+                var process =
+                        new RootProcess(directory, nulSeparated(directory.resolve("cmdline")));
                 if (commandLine.matcher(String.join(" ", process.arguments)).find()
                         && process.number("status", "Uid").equals(OptionalLong.of(0))
                         && !isSetuid(directory.resolve("exe"))) found.add(process);

@@ -139,7 +139,9 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
 
     /// Returns this hypervisor's directory below one of libvirt's. It has the same name in all of them.
     private Path directory(String parent) {
-        return host.root().resolve(parent).resolve(String.valueOf(runDirectory.path().getFileName()));
+        return host.root()
+                .resolve(parent)
+                .resolve(String.valueOf(runDirectory.path().getFileName()));
     }
 
     @Override

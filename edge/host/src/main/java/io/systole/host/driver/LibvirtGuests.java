@@ -101,7 +101,9 @@ public final class LibvirtGuests {
             } else changed.put(name, stamp.get());
         }
         seen.values().removeIf(it -> Duration.between(it.confirmed, now).compareTo(MAX_AGE) > 0);
-        return changed.isEmpty() ? new Answer(running, Map.of()) : query(uri, changed, running, now);
+        return changed.isEmpty()
+                ? new Answer(running, Map.of())
+                : query(uri, changed, running, now);
     }
 
     /// Asks libvirt about the `changed` domains. Each domain that gets an answer is cached, and moves to `running`.

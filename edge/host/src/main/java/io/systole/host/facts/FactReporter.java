@@ -89,7 +89,8 @@ public final class FactReporter {
         this.log = log;
         this.defects = new DefectFinder(host);
         this.strays = new StrayFinder(host);
-        // Keep the reports of the daemon's former run until the first poll, so that there is no gap.
+        // Keep the reports of the daemon's former run until the first poll, so that there is no
+        // gap.
         strays.takeOver(cluster.get().document());
     }
 
@@ -132,7 +133,8 @@ public final class FactReporter {
         Optional<Map<Guest, GuestName>> names = beginPollIfDue(before);
         if (names.isEmpty()) return;
         try {
-            pollSucceeded(before, names.get(), names.get().isEmpty() ? Map.of() : listDomains(before));
+            pollSucceeded(
+                    before, names.get(), names.get().isEmpty() ? Map.of() : listDomains(before));
         } catch (IOException failure) {
             pollFailed(before, String.valueOf(failure.getMessage()));
         }

@@ -75,7 +75,8 @@ record CopyRequests(
                                 () -> new IOException("the guest has not been seen here lately"))
                         .xml();
         var written =
-                exchange(cluster).follow(vm, request.current(), runningXml, request.devices(), others);
+                exchange(cluster)
+                        .follow(vm, request.current(), runningXml, request.devices(), others);
         return Stream.concat(
                         Stream.of(written.version().format()),
                         written.lacking().stream().map(NodeName::value))

@@ -97,7 +97,8 @@ public final class StateCommands {
             return;
         }
         keeper.adopt(guest.xml(), copy, /* isRunning= */ true);
-        // Name the state copy in the running domain's metadata, where the hook looks for it when the
+        // Name the state copy in the running domain's metadata, where the hook looks for it when
+        // the
         // domain stops or migrates.
         guests.note(definition.hypervisor(), definition.name(), copy);
     }

@@ -170,7 +170,8 @@ public final class PrecheckRunner {
         boolean isReportDue =
                 published
                                 .filter(it ->
-                                        it.request() == request && isWithin(interval, it.at(), snapshot))
+                                        it.request() == request
+                                                && isWithin(interval, it.at(), snapshot))
                                 .isEmpty()
                         || !further.latest().equals(reportedFindings);
         boolean areFilesDue = facts.isCheckDue(snapshot);
@@ -196,7 +197,8 @@ public final class PrecheckRunner {
 
     /// Runs all prechecks, and publishes the report. If the connection tests are slow, a first report goes out without
     /// them.
-    private void checkAndPublish(Snapshot snapshot, long request) throws ToolException, IOException {
+    private void checkAndPublish(Snapshot snapshot, long request)
+            throws ToolException, IOException {
         var tests = testConnections();
         further.refresh();
         reportedFindings = further.latest();
@@ -214,7 +216,10 @@ public final class PrecheckRunner {
 
     /// Publishes a report, and returns it as the other hosts will read it: a long one is truncated.
     private PrecheckReport publish(
-            Snapshot snapshot, long request, List<PrecheckResult> files, List<PrecheckResult> tested)
+            Snapshot snapshot,
+            long request,
+            List<PrecheckResult> files,
+            List<PrecheckResult> tested)
             throws ToolException, IOException {
         var results = new ArrayList<>(files);
         results.addAll(tested);
@@ -262,7 +267,8 @@ public final class PrecheckRunner {
                 PrecheckPolicy.checkable(all, snapshot, host),
                 PrecheckPolicy.local(guests, snapshot, host),
                 snapshot.clusterNodes().stream()
-                        .filter(it -> !it.equals(host) && CibValues.isOnline(snapshot.document(), it))
+                        .filter(it ->
+                                !it.equals(host) && CibValues.isOnline(snapshot.document(), it))
                         .toList(),
                 PrecheckPolicy.local(all, snapshot, host).stream()
                         .map(Guest::resource)
@@ -318,7 +324,8 @@ public final class PrecheckRunner {
     }
 
     /// Adds a finding for each VM running here whose definition Systole could manage, but does not.
-    private List<PrecheckResult> withUnmanagedDefinitions(List<PrecheckResult> results, Snapshot snapshot) {
+    private List<PrecheckResult> withUnmanagedDefinitions(
+            List<PrecheckResult> results, Snapshot snapshot) {
         var notes = DefinitionNotes.all(snapshot.document());
         var own = new ArrayList<>(results);
 

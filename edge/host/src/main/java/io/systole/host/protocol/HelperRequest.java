@@ -75,7 +75,8 @@ public sealed interface HelperRequest {
             implements AboutFiles {
         @Override
         public String format() {
-            return line("images " + token + " " + hostList(hosts), versionWords(Map.of(vm, current)));
+            return line(
+                    "images " + token + " " + hostList(hosts), versionWords(Map.of(vm, current)));
         }
     }
 

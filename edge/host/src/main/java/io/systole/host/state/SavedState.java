@@ -162,7 +162,9 @@ final class SavedState implements Closeable {
             throws IOException {
         StateFormat wanted = file.format();
         boolean sizeMatters =
-                saved.mayNotFit(wanted) && wanted.name().equals("raw") && !wanted.template().isEmpty();
+                saved.mayNotFit(wanted)
+                        && wanted.name().equals("raw")
+                        && !wanted.template().isEmpty();
         return !sizeMatters || Files.size(Path.of(wanted.template())) == size;
     }
 

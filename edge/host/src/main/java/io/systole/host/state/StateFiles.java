@@ -38,13 +38,16 @@ final class StateFiles {
     ///
     /// @throws IOException if they are lost
     private Optional<SavedState> open(OwnerCheck owners) throws IOException {
-        Optional<SavedState> saved = SavedState.open(sharedDirectory, uuid, /* creates= */ false, owners);
+        Optional<SavedState> saved =
+                SavedState.open(sharedDirectory, uuid, /* creates= */ false, owners);
         if (saved.isPresent() && !saved.get().isBlank()) return saved;
         if (saved.isPresent()) saved.get().close();
         if (!isExpected()) return Optional.empty();
         throw new IOException(
                 "%s is %s; restore it from a backup, or give the state up with systole edit VM --sync --reset-tpm --reset-nvram"
-                        .formatted(sharedDirectory.resolve(uuid), saved.isEmpty() ? "missing" : "empty"));
+                        .formatted(
+                                sharedDirectory.resolve(uuid),
+                                saved.isEmpty() ? "missing" : "empty"));
     }
 
     /// Returns whether copies must exist, so that their absence is a loss. The definition says so by naming the guest's

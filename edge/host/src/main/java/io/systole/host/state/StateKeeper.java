@@ -166,7 +166,8 @@ public final class StateKeeper {
 
     private static void createStateDirectory(StateCopy copy) throws IOException {
         Path stateDirectory = Path.of(copy.directory());
-        if (!GuardedDirectory.exists(stateDirectory)) HelperDirectories.createDirectory(stateDirectory);
+        if (!GuardedDirectory.exists(stateDirectory))
+            HelperDirectories.createDirectory(stateDirectory);
     }
 
     /// Runs an action under the guest's lock. A save after a stop may outlast the hook, and must end before the next
@@ -203,7 +204,9 @@ public final class StateKeeper {
                                     export.length == 2
                                             ? export[0]
                                             : "the file server, with its own path",
-                                    export.length == 2 ? Path.of(export[1]).resolve(below) : stateDirectory),
+                                    export.length == 2
+                                            ? Path.of(export[1]).resolve(below)
+                                            : stateDirectory),
                     refused);
         }
     }

@@ -121,7 +121,8 @@ record QueryRoutes(
 
     private Data<Findings> doctor() throws InterruptedException {
         FeedSnapshot now = feed.latest();
-        // The number of the latest batch of events is in the key, so each event renews the findings.
+        // The number of the latest batch of events is in the key, so each event renews the
+        // findings.
         return questions.cached(
                 now.document(),
                 "doctor " + now.batch(),

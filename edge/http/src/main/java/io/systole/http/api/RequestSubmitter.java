@@ -59,7 +59,10 @@ final class RequestSubmitter {
     ///
     /// @param acceptedNames the only resources whose outage is accepted, if the request names them
     private record Caller(
-            QueryExecutor executor, Outages outages, Optional<List<String>> acceptedNames, boolean isForced)
+            QueryExecutor executor,
+            Outages outages,
+            Optional<List<String>> acceptedNames,
+            boolean isForced)
             implements RequestSubmission.Requester {
         @Override
         public Checked plan(Supplier<Checked> planning) throws InterruptedException {
@@ -75,7 +78,8 @@ final class RequestSubmitter {
                     toInterrupt.stream()
                             .filter(it ->
                                     !isAccepted
-                                            || acceptedNames.filter(names -> !names.contains(it))
+                                            || acceptedNames
+                                                    .filter(names -> !names.contains(it))
                                                     .isPresent())
                             .toList();
             if (isAccepted && withoutConsent.isEmpty()) return false;

@@ -191,7 +191,9 @@ public final class Handover {
         // The preparation for leaving the policy may already change the cluster.
         boolean leavesContinuity = isContinuity && approval == Approval.GIVEN;
         mayHaveChanged |= leavesContinuity;
-        var objection = leavesContinuity ? new ContinuityExit(cluster, forecaster, waiting, progress).prepare()
+        var objection =
+                leavesContinuity
+                        ? new ContinuityExit(cluster, forecaster, waiting, progress).prepare()
                         : reviewForecast(
                                 forecaster.forecast(
                                         new PlanSource.Systole(before.get().policy()), STOCK),
@@ -355,7 +357,8 @@ public final class Handover {
     }
 
     /// Like [#finishInterruptedExchange], but returns empty if Pacemaker does not run on this host.
-    private Optional<SchedulerStatus> finishInterruptedExchangeIfRunning(Approval approval) throws ToolException {
+    private Optional<SchedulerStatus> finishInterruptedExchangeIfRunning(Approval approval)
+            throws ToolException {
         try {
             return Optional.of(finishInterruptedExchange(approval));
         } catch (ToolException failure) {
