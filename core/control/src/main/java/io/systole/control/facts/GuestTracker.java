@@ -76,11 +76,20 @@ public final class GuestTracker {
                     .filter(disk ->
                             notes.version().isPresent()
                                     || !report.images().contains(disk.defined()))
+                    .map(disk -> withPresentImage(disk, report))
                     .forEach(outdated::add);
         return new Verdict(
                 notes.withOutdatedDisks(outdated).withPendingEdits(pending.stream()),
                 !byHand.isEmpty(),
                 findings);
+    }
+
+    /// Swaps the images of a noted disk if the guest has returned to the defined one, so that the operator is sent to the image
+    /// with the latest data.
+    private static OutdatedDisk withPresentImage(OutdatedDisk disk, GuestReport report) {
+        boolean hasReturned =
+                report.images().contains(disk.defined()) && !report.images().contains(disk.used());
+        return hasReturned ? new OutdatedDisk(disk.target(), disk.used(), disk.defined()) : disk;
     }
 
     /// Whether the edit has reached the file, and the guest matches it already. Any other edit is pending until the
