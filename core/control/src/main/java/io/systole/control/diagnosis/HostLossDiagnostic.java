@@ -22,7 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Reports for `systole doctor` if the loss of a host would leave resources down.
+/// Reports for `systole doctor` if the loss of a host would leave resources down. It reads the *audit*, which simulates
+/// the loss of each host, and the [Protection], which is the verdict of `systole status` on the cluster as a whole.
 final class HostLossDiagnostic {
     private HostLossDiagnostic() {}
 
@@ -41,16 +42,14 @@ final class HostLossDiagnostic {
                 .forEach(it -> found.accept(DrainDiagnostic.finding(Severity.DANGER, it)));
         boolean isAtRisk =
                 protection.level() == Level.AT_RISK || protection.level() == Level.UNPROTECTED;
-        // During the maintenance, no further host may be lost.
+        // `mayLose` lists the hosts whose loss the cluster would survive.
         boolean hasNoSpareHost =
                 protection.level() == Level.IN_MAINTENANCE && protection.mayLose().isEmpty();
-        // This general finding is left out if a more specific one explains the risk: from the
-        // audit, about a domain, or about the state of the cluster.
+        // This general finding is left out if a more specific one explains the risk.
         if ((isAtRisk || hasNoSpareHost)
                 && downAfterLoss.isEmpty()
                 && unpromoted.isEmpty()
-                && !DomainRisk.isOnlyRisk(cluster.status())
-                && cluster.stateDiagnostic().present().isEmpty())
+                && !isExplainedByOtherDiagnostic(cluster))
             found.accept(
                     new Finding(
                             isAtRisk ? Severity.DANGER : Severity.WARNING,
@@ -68,6 +67,13 @@ final class HostLossDiagnostic {
                                         NextStep.Known.WHY_NOT.with(
                                                 resources.getFirst(),
                                                 anotherHost(cluster, hosts.getFirst()))))));
+    }
+
+    /// Whether another diagnostic reports why the cluster is not protected: a problem of a VM, such as a stray guest, or of
+    /// the whole cluster, such as a lost quorum.
+    private static boolean isExplainedByOtherDiagnostic(DiagnosisContext cluster) {
+        return DomainRisk.isOnlyRisk(cluster.status())
+                || !cluster.stateDiagnostic().present().isEmpty();
     }
 
     /// Returns the next step while a host is in maintenance, which is to undrain it. A maintenance run does that itself, so

@@ -17,6 +17,8 @@ import java.util.Optional;
 /// start again.
 public final class RequestedStop {
     private final String resource;
+
+    /// The primitives of the stopped resource, such as the members of a group.
     private final List<String> parts;
 
     /// For a restart, the plan that follows the stop. It shows where the stopped resources start again.
@@ -31,6 +33,9 @@ public final class RequestedStop {
                         : Optional.empty();
     }
 
+    /// Returns the impact, with the outages that begin at the stopped resource described as results of the request.
+    ///
+    /// @param changed the cluster with the request already in its CIB
     public static ImpactReport of(Snapshot changed, String resource, ImpactReport impact) {
         var stop = new RequestedStop(changed, resource);
         return new ImpactReport(
@@ -39,7 +44,8 @@ public final class RequestedStop {
                 impact.doubts());
     }
 
-    /// Returns the simulated state in which the resource is down and may start again.
+    /// Returns the simulated state in which the resource is down and may start again. A restart stops a resource by a
+    /// temporary `target-role=Stopped`, which `Restart.end` removes.
     static Snapshot down(Snapshot changed, String resource) {
         Snapshot down = changed.afterTransition();
         return down.with(Restart.end(down.document(), resource));

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Reads and writes the meta-attributes that mark VMs whose service check has failed. The script `check-guest` writes most of
-/// these notes; this class adds the failures that only an operation history shows.
+/// these notes; this class adds the failures that only an operation history shows, and removes outdated notes.
 public final class FailedCheckNotes {
 
     private FailedCheckNotes() {}
@@ -61,6 +61,8 @@ public final class FailedCheckNotes {
     /// Returns the CIB with the notes that the histories call for, or empty if they are up to date.
     public static Optional<Element> due(Snapshot cluster) {
         Element changed = cluster.document();
+        // `staleNotes` maps each VM with a missing or outdated note to the failure that the note
+        // should record, or to empty if the note should be removed.
         for (var note : cluster.observe().staleNotes().entrySet())
             changed =
                     note.getValue().isPresent()

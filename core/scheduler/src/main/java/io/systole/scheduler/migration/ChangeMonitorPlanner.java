@@ -26,6 +26,9 @@ import java.util.Optional;
 /// The change monitor is a one-time monitor with the new parameters. If it finds the resource running, the change is
 /// *kept*. The meta-attributes `ChangeMonitor.NAME` and `KEPT` become notes in the step number, which later plans read in
 /// the history.
+///
+/// A host's controller remembers the parameters of the last start or probe that ended as expected, and uses them for a
+/// later stop. It treats the change monitor as such a probe.
 public final class ChangeMonitorPlanner {
     private ChangeMonitorPlanner() {}
 
@@ -58,15 +61,16 @@ public final class ChangeMonitorPlanner {
         monitor.setMeta(ChangeMonitor.NAME, Integer.toString(checkNumber));
         monitor.setMeta("timeout", Long.toString(probeOptions.timeout().toMillis()));
         monitor.setMeta("start-delay", "0");
-        // The monitor is expected to fail. That must not leave it pending, or raise the fail count.
+        // The monitor is likely to fail, as the change monitor did with the same parameters. That
+        // must not leave it pending, or raise the fail count.
         monitor.setMeta("record-pending", "false");
         monitor.setMeta("on-fail", "ignore");
     }
 
     /// Adds the change monitor to the draft, and returns it.
     ///
-    /// @param checkNumber the number of the attempt, or [ChangeMonitor#REMINDER] for a monitor that only passes the current
-    ///     parameters to the host
+    /// @param checkNumber the number of the attempt, or [ChangeMonitor#REMINDER] for a monitor that only makes the
+    ///     host's controller remember the current parameters
     static Action check(
             PlanDraft draft, Situation situation, Primitive resource, Node node, int checkNumber) {
         String key = resource.id() + "_" + ChangeMonitor.NAME + "_0";
@@ -94,9 +98,8 @@ public final class ChangeMonitorPlanner {
             var activity = situation.of(resource);
             if (!activity.change().isKept() && !drift.needsChangeMonitor(resource)) continue;
             action.setMeta(ChangeMonitor.KEPT, "1");
-            // Let the probes of a VM in doubt expect "running". A host's controller keeps the
-            // parameters of a probe that ends as expected, for a later stop. An expected "not
-            // running" would thus replace the parameters with which an arrived VM was started.
+            // The probes of a VM in doubt expect "running". After an expected "not running", the
+            // controller would forget the parameters with which an arrived VM was started.
             if (activity.isLocationUncertain()
                     && action.is(Task.MONITOR)
                     && !action.isRecurring()

@@ -16,7 +16,7 @@ import java.util.Optional;
 ///
 /// The queries are the evidence from which [UncertainMigrations] concludes where the resource runs. Two special monitors
 /// count as probes here: an [ArrivalMonitor] checks a VM after its migration, and a [ChangeMonitor] after a change of its
-/// parameters.
+/// parameters. A history has one entry for the latest probe or stop, so each of these replaces the one before.
 final class NodeReport {
     private final RecordedMigration attempt;
     private final String host;
@@ -119,8 +119,8 @@ final class NodeReport {
                 && !hasStopped();
     }
 
-    /// Whether a repeated probe may have replaced the record of a stop. Such a probe runs only on a node where the histories
-    /// already showed the resource as inactive.
+    /// Whether the node was probed again because another host had lost its history. That probe may have replaced the record
+    /// of a stop: it runs only on a node where the histories already showed the resource as inactive.
     boolean hasRepeatedProbe() {
         return entries.stream()
                 .anyMatch(it -> it.note() instanceof Note.RepeatedProbe && isLater(it));
@@ -161,8 +161,8 @@ final class NodeReport {
             return entry.succeeded() ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;
         // Whatever a change monitor returns, the guest with the former parameters still runs.
         if (ChangeMonitor.isResult(entry)) return ProbeAnswer.RUNS;
-        // A failed arrival monitor has replaced the probe that found the VM, and describes only its
-        // service.
+        // An arrival monitor runs where the VM has arrived or was found. Any failure other than "not
+        // running" describes only the service in the VM.
         return ArrivalMonitor.isResult(entry) && entry.exitCode() != ExitCode.NOT_RUNNING
                 ? ProbeAnswer.RUNS
                 : ofExitCode(entry);

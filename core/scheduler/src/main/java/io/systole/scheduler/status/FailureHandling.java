@@ -52,14 +52,7 @@ final class FailureHandling {
         // The fencing of an unclean node recovers its resources, so `on-fail` does not apply there.
         OnFail strategy = node.unclean ? OnFail.IGNORE : found;
         applyOnFail(strategy, resource, activity, node, active, failedAt);
-        // After its connection has failed, a remote node is fenced even if the connection can be
-        // reopened. Marking the node as seen keeps the fencing from being revoked; see `fenceLost`.
-        if (activity.failed && resource.isConnection()) {
-            resource.remoteNode()
-                    .map(builder::of)
-                    .filter(it -> it.unclean)
-                    .ifPresent(it -> it.seen = true);
-        }
+        if (activity.failed && resource.isConnection()) keepFencingOfRemoteNode(resource);
         if (active) {
             // A failure is recorded as such even on an unclean node, where `on-fail` is ignored.
             recorder.add(resource, node, /* failed= */ found != OnFail.IGNORE);
@@ -74,7 +67,8 @@ final class FailureHandling {
             // it is free to take another node's history, and must forget this id.
             resolver.forget(resource);
         } else {
-            // The resource does not run here, so the stops requested on this node are withdrawn.
+            // The resource does not run here, so the stops that were requested so far to recover it
+            // on this node become optional.
             builder.recoveryNeeds.add(new RecoveryNeed.StopsNotNeeded(resource, node.node));
         }
         // A stop on the source of a half-finished migration does not stop the resource on the
@@ -83,6 +77,16 @@ final class FailureHandling {
                 activity.halfDone.filter(it -> it.source() == node.node).isPresent();
         if (activity.role == Role.STOPPED && !activity.active.isEmpty() && leftForTarget)
             activity.role = Role.STARTED;
+    }
+
+    /// Makes sure that the unclean remote node of a failed connection is fenced. A remote node that is not marked as `seen`
+    /// would be spared its fencing if the connection can be reopened.
+    private void keepFencingOfRemoteNode(Primitive connection) {
+        connection
+                .remoteNode()
+                .map(builder::of)
+                .filter(it -> it.unclean)
+                .ifPresent(it -> it.seen = true);
     }
 
     /// Records that the resource's state on the node is known, so that it needs no probe there. For an anonymous clone
