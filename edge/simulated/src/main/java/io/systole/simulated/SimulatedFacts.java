@@ -139,6 +139,7 @@ public final class SimulatedFacts {
         // A stray guest is reported only if two scans in a row find it, so the second follows at
         // once. Some suspects must also last for a while; a later scan confirms those.
         if (finder.awaitsConfirmation()) finder.update(now, names, domains);
+        // A paused suspect is never confirmed, so it would cause confirming scans without end.
         if (finder.awaitsConfirmation() && !domains.containsValue(StrayFinder.State.PAUSED))
             scheduleConfirmation();
 

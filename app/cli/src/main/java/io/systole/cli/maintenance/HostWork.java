@@ -26,7 +26,7 @@ record HostWork(Optional<String> command, boolean reboots) {
     /// @param mayBeReboot the command has lost its connection, as `ssh` does when the host reboots
     record Unfinished(Remark how, String sentence, boolean mayBeReboot) {}
 
-    /// Creates the work for a command that waits for it. Manual work is refused without a terminal at which to confirm it.
+    /// Creates the work for a `systole` process that drives the run. Manual work needs a terminal at which to confirm it.
     static HostWork of(Optional<String> command, boolean reboots) {
         if (command.isEmpty() && !reboots && !Terminal.isInteractive())
             throw new Failure(Failure.USAGE, "Without a terminal, --work COMMAND is needed.");
@@ -35,8 +35,8 @@ record HostWork(Optional<String> command, boolean reboots) {
 
     /// Returns the options to store with the run in the CIB.
     ///
-    /// @param hasCommand whether this `systole` process drives the run. It then holds the [RunLease], by which the cluster
-    ///     notices its end
+    /// @param hasCommand whether this `systole` process drives the run, with or without a shell [#command]. It then
+    ///     holds the [RunLease], by which the cluster notices its end
     RunOptions runOptions(boolean hasCommand) {
         return new RunOptions(reboots, command.isPresent(), hasCommand);
     }

@@ -46,11 +46,14 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
         }
     }
 
-    /// Completes each unfinished removal of a resource ([ResourceRelease]) by erasing the resource's history.
+    /// Completes each unfinished removal of a resource ([ResourceRelease]). The cluster would stop a removed resource that
+    /// still has a history, so a removal switches `stop-orphan-resources` off. This method erases the histories,
+    /// and then restores the option.
     void endRelease() throws InterruptedException {
         for (int attempt = 1; !ResourceRelease.resources(cluster.document()).isEmpty(); attempt++) {
             List<String> resources = ResourceRelease.resources(cluster.document());
             Element erased = erase(resources);
+            // If another removal has begun meanwhile, the option must stay off for it.
             if (ResourceRelease.resources(erased).equals(resources))
                 change(erased, ResourceRelease.end(erased), attempt);
         }

@@ -71,7 +71,10 @@ final class VmImporter {
     private final DomainInventory domains;
     private final Choices choices;
     private final VmResources resources;
+
+    /// The resource ids of all requested domains. Unlike [#candidates], this includes those that the cluster has already.
     private final List<String> ids = new ArrayList<>();
+
     private final List<Candidate> candidates = new ArrayList<>();
 
     /// The warnings and explanations that the plan shows.
@@ -236,6 +239,7 @@ final class VmImporter {
                 });
         Definition definition = prepared.definition();
         takeover.removeOwnDefinition(definition);
+        // The VM also needs the storage that holds its definition and its state copy.
         Stream.concat(Stream.of(path), definition.stateCopy().map(StateCopy::directory).stream())
                 .forEach(it -> storage.on(vm.home()).resource(it).ifPresent(needs::add));
         var planned =
@@ -276,6 +280,7 @@ final class VmImporter {
                 candidates.stream()
                         .map(it -> plan(it, path(it, storage), storage, takeover, copies))
                         .toList();
+        // Tell the operator which capabilities the VMs lack under their kind of hypervisor.
         var kinds = new HashMap<String, GuestKind>();
         vms.forEach(it -> kinds.put(it.id(), it.definition().guestKind()));
         for (GuestLimits it : GuestLimits.of(ids, id -> Optional.ofNullable(kinds.get(id))))

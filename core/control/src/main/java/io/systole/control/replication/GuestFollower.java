@@ -109,7 +109,7 @@ public final class GuestFollower {
     /// Call this periodically while the CIB is up to date.
     public synchronized void update() {
         Instant now = clock.instant();
-        // The second condition ends the backoff if the clock has been set back.
+        // An end that is much further away than `BACKOFF` means that the clock has been set back.
         boolean isBackingOff =
                 now.isBefore(nextAttempt) && nextAttempt.isBefore(now.plus(TOLERATED));
         // If the helper has answered, polling continues during the backoff, without writing files.
@@ -201,7 +201,8 @@ public final class GuestFollower {
                 .orElse(true);
     }
 
-    /// Fills `verdicts` from the reports, and returns the CIB with the resulting notes.
+    /// Fills `verdicts` from the reports, and returns the CIB with the resulting notes. A verdict says what the differences
+    /// between a guest and its definition mean: a disk is outdated, the file was edited, or an operator must decide.
     private Element withVerdicts(
             Element document,
             List<GuestReport> reports,

@@ -151,7 +151,8 @@ final class DecidedPlan {
     }
 
     /// Returns the nodes that an explanation should consider: the cluster nodes, and the remote and guest nodes that the
-    /// resource may use. An instance inside a bundle has only its own nodes.
+    /// resource may use. An instance inside a bundle has only its own nodes, and a connection can't run on the node that it
+    /// connects to.
     List<Node> nodesFor(Primitive primitive) {
         var own = assignment.initialNodes(primitive);
         if (primitive.isBundled() && primitive.top() instanceof Clone && !own.isEmpty()) return own;
@@ -184,7 +185,7 @@ final class DecidedPlan {
         Role role = primitive.top().options().promotable() ? Role.UNPROMOTED : Role.STARTED;
         boolean staysPromoted = wasPromoted && !done.contains(Task.DEMOTE) && !arrives;
         if (done.contains(Task.PROMOTE) || staysPromoted) role = Role.PROMOTED;
-        // A failure counts as recovered if the resource is demoted.
+        // With `on-fail=demote` a demotion is the whole recovery, so it ends the failure.
         boolean keepsRunning =
                 !after.isEmpty()
                         && !activity.blocked()

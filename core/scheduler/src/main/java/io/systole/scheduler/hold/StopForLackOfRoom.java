@@ -41,15 +41,15 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                                                 : List.of()));
     }
 
-    /// Returns fixed placements for all resources that stay on the node and use its capacity, if the node already has a
-    /// `ROOM_TAKEN` hold. That hold has only made another resource lose its room, and one hold per planning round would use
-    /// up the limited number of rounds.
+    /// Returns directed moves that keep all users of the node's capacity on it, if it already has a `ROOM_TAKEN` hold.
+    /// Holding one resource can push out the next one, and holding them one per round would use up the limited rounds.
     private List<DirectedMove> placementsOfNeighbours(Primitive resource, Node node) {
         boolean isRepeated =
                 review.holds().inPlace().stream()
                         .anyMatch(it ->
                                 it.node() == node && it.reason() == HoldReason.Plain.ROOM_TAKEN);
         if (!isRepeated) return List.of();
+        // The purpose says that another placement would leave `resource` down.
         var purpose = new DirectedMove.Spares(resource, /* isDown= */ true);
         return review.situation().runningOn(node).stream()
                 .filter(it ->

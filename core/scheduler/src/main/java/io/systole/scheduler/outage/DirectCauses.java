@@ -78,7 +78,8 @@ final class DirectCauses {
         }
     }
 
-    /// Returns the cause to report if no direct cause is found, neither in the resource nor in its dependencies.
+    /// Returns the cause to report if no direct cause is found, neither in the resource nor in its dependencies. It is also
+    /// called for a dependency that is down, and so keeps the interrupted resource from starting.
     InterruptionCause fallback(Primitive resource) {
         if (!situation.of(resource).isActive()) return InterruptionCause.DEPENDENCY_DOWN;
         if (!displacing(resource).isEmpty()) return InterruptionCause.DISPLACED;
@@ -135,7 +136,7 @@ final class DirectCauses {
             return Optional.of(InterruptionCause.SHUTDOWN_LOCK);
         if (activity.isLocationUncertain()) return Optional.of(InterruptionCause.IN_DOUBT);
         if (isStoppedByDrain(resource)) return Optional.of(InterruptionCause.DRAIN_STOPS);
-        if (displaced.contains(resource) && effects.live(resource).isEmpty())
+        if (displaced.contains(resource) && !migratesLive(resource))
             return Optional.of(InterruptionCause.DISPLACED);
         if (isInterruptedByChange(resource))
             return Optional.of(InterruptionCause.DEFINITION_CHANGED);
@@ -146,7 +147,7 @@ final class DirectCauses {
 
     /// Whether all nodes of the resource are unreachable or are fenced, and the resource does not migrate away before.
     private boolean isLost(Primitive resource) {
-        if (effects.live(resource).isPresent()) return false;
+        if (migratesLive(resource)) return false;
         for (Node node : situation.of(resource).active()) {
             var condition = assignment.of(node);
             boolean isReachable = condition.isClean() || condition.isBeingEvacuated();
@@ -177,6 +178,10 @@ final class DirectCauses {
     /// Whether a change of the resource's definition calls for a restart or a stop.
     boolean isRedefined(Primitive resource) {
         return changed.contains(resource) || replaced.contains(resource);
+    }
+
+    private boolean migratesLive(Primitive resource) {
+        return effects.live(resource).isPresent();
     }
 
     private boolean isStoppedByDrain(Primitive resource) {

@@ -31,7 +31,10 @@ import java.util.stream.Stream;
 /// explanations are derived from it.
 public final class ImpactAnalysis {
     private final Situation situation;
+
+    /// Tells which resources the plan interrupts, and which it migrates live (`effects.live`).
     private final PlanEffects effects;
+
     private final List<Interruption> interruptions = new ArrayList<>();
     private final ConstraintIndex constraintIndex;
 
@@ -41,7 +44,7 @@ public final class ImpactAnalysis {
     /// Traces an interruption along the constraints to its *root*, the resource in which it begins.
     private final OutageCauses outageCauses;
 
-    /// The clone instances whose stop on a drained node is not reported as an outage.
+    /// The clone instances whose stop on a drained node is not reported as an outage, because other instances keep running.
     private final Set<Primitive> leaving;
 
     private final Assignment assignment;

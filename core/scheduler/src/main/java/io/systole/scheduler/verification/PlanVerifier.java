@@ -201,9 +201,10 @@ public final class PlanVerifier {
     /// Reports a start or promotion that may come before its dependency is ready.
     private void verifyStartIsReady(Copy user, Requirement need, List<Copy> used) {
         var start = user.up(need.whenPromoted());
-        // A start that is under way is only repeated.
-        boolean isUp = user.isUp(need.whenPromoted()) && user.down(need.whenPromoted()).isEmpty();
-        if (start.isEmpty() || isUp || need.kind() == Kind.BESIDE) return;
+        // A copy with a pending start counts as up. If no stop is planned, the step only repeats
+        // that start, which has begun already.
+        boolean isUnderWay = user.isUp(need.whenPromoted()) && user.down(need.whenPromoted()).isEmpty();
+        if (start.isEmpty() || isUnderWay || need.kind() == Kind.BESIDE) return;
         if (!areReady(used, need, start.get()) || comesLate(user, need, used, start.get()))
             notReady(start.get(), user, need);
     }
@@ -264,7 +265,7 @@ public final class PlanVerifier {
         return false;
     }
 
-    /// Reports a start from an outdated definition.
+    /// Reports a start from an outdated definition, unless the step only repeats a start that is under way.
     private void verifyDefinitionIsCurrent(Copy copy) {
         boolean isUnderWay =
                 copy.isUp(/* promoted= */ false) && copy.down(/* promoted= */ false).isEmpty();

@@ -41,6 +41,7 @@ final class PlacementRemedies {
     Stream<Remedy> prefer(String resource, NodeName node, Score other) {
         var currentNodes =
                 plan.outcomes(resource).stream().flatMap(it -> it.before().stream()).toList();
+        // A pin normally ranks as a concession. One to the present node ranks as a mere setting.
         if (currentNodes.contains(node))
             return Stream.concat(
                     when(
@@ -105,7 +106,8 @@ final class PlacementRemedies {
         return targets(resource, from).limit(MOST_ALIKE).flatMap(node -> move(resource, node));
     }
 
-    /// Returns the other nodes on which the resource could run.
+    /// Returns the other nodes on which the resource could run. A group or clone has one choice of node for each of its
+    /// primitives, and only the first is used.
     private Stream<NodeName> targets(String resource, NodeName from) {
         return plan.choices(resource).stream()
                 .limit(1)
