@@ -59,14 +59,15 @@ final class OutgoingMigration {
     /// The timeout of the migration. A shutdown of the host may shorten it.
     private Duration timeout;
 
-    /// A recovery that is due but has not begun. It leads to an abort only if the CIB does not change for
-    /// [#MAX_STEP_DELAY].
+    /// A *stall*: a recovery could begin, but only migrations are running. The controller may be about to begin it. If the
+    /// CIB does not change for [#MAX_STEP_DELAY], its transition has been aborted, so it waits for this migration to end.
     private Optional<AbortReason> stallAbortReason = Optional.empty();
 
     /// When the CIB last changed.
     private Instant changedAt;
 
-    /// A reason to abort without waiting for a stall: a cancellation, or new urgent work.
+    /// A reason to abort without waiting for a stall: a cancellation, or urgent work that has become due since the
+    /// migration began (`unplanned`).
     private Optional<AbortReason> urgentAbortReason = Optional.empty();
 
     /// When urgent work first called for an abort. [#GRACE] counts from then.

@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The state of the resources with the agent `Xen`, read from a CIB. Clones are left out, because a clone's guest on one host
-/// says nothing about its guest on another host.
+/// The state of the resources with the agent `Xen`, read from a CIB, against which Xen's domains are checked for leftovers.
+/// Clones are left out, because a clone's guest on one host says nothing about its guest on another host.
+///
+/// The constructor interprets the whole status. The static methods only scan the document, which is much cheaper.
 public final class XenResources {
     private static final String AGENT = "Xen";
 
@@ -28,7 +30,7 @@ public final class XenResources {
     private final Map<String, ResourceStatus.Single> resources = new LinkedHashMap<>();
 
     public XenResources(Element document, Instant now) {
-
+        // The status is read under the policy that the CIB names, or else under Pacemaker's.
         snapshot = new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER));
         snapshot.observe().status().resources().forEach(this::collect);
     }
@@ -43,7 +45,7 @@ public final class XenResources {
         }
     }
 
-    /// Returns whether the CIB has any resource with the agent `Xen`. Calls are cheap.
+    /// Returns whether the CIB has any resource with the agent `Xen`.
     public static boolean areIn(Element document) {
         return document.children("configuration")
                 .flatMap(configuration -> configuration.children("resources"))
@@ -51,7 +53,7 @@ public final class XenResources {
                 .anyMatch(it -> it.attribute("type", "").equals(AGENT));
     }
 
-    /// Returns a unique text for each history entry of a failed migration. Calls are cheap.
+    /// Returns a unique text for each history entry of a failed migration.
     public static List<String> failedMigrations(Element document) {
         return OperationHistories.of(document).migrations().stream()
                 .filter(RecordedMigration::hasFailed)

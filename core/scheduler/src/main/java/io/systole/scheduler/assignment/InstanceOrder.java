@@ -21,7 +21,8 @@ import java.util.Optional;
 /// an instance comes first if it is not banned from its node, has a higher priority, or is active at all. [#compareActive]
 /// decides the remaining ties.
 ///
-/// Inactive instances all compare as equal, so this is no strict order; sort with `MergeSort` only.
+/// This order is not transitive: the number of nodes, for example, counts only between two active instances. A library sort
+/// may reject such an order, and the result depends on the algorithm, so sort with `MergeSort` only.
 final class InstanceOrder implements Comparator<Resource> {
     private final AssignmentContext context;
     private final Map<Resource, Score> colocationScores = new HashMap<>();

@@ -67,6 +67,9 @@ public final class ConstraintOrders {
     ///
     /// A mandatory ordering blocks `then` (`GATE`) only if `first` brings a resource up: a resource can't run without its
     /// dependency.
+    ///
+    /// An `_INVERSE` force is the stop direction of a symmetric ordering. `RESTARTING` is an optional ordering with
+    /// `restart-type=restart`. `LEAVE_BEFORE_COME` is for two resources that must not share a node.
     static OrderFlags flags(Force force, TaskName firstTask) {
         return switch (force) {
             case MANDATORY -> {

@@ -73,20 +73,24 @@ public final class FencingPlanner {
                     }
                     fencings.add(fence);
                 }
-            } else if (node.isClusterNode()
-                    && condition.online()
-                    && condition.shuttingDown()
-                    && !assignment.holds().hasHoldOn(node)
-                    && !hasVmWithoutStop(node)) {
-                // The shutdown is left for a later plan while a resource is held on the node, or a
-                // VM
-                // there has no stop to wait for.
+            } else if (isShutdownDue(node)) {
                 Action shutdown = shutDown(node);
                 if (isDc) dcDown = Optional.of(shutdown);
                 else shutdowns.add(shutdown);
             }
         }
         if (dcDown.isPresent()) orderDcLast(dcDown.get(), fencings, shutdowns);
+    }
+
+    /// Whether this plan shuts the node down. The shutdown is left for a later plan while a resource is held on the node,
+    /// or a VM there has no stop to wait for.
+    private boolean isShutdownDue(Node node) {
+        NodeCondition condition = assignment.of(node);
+        return node.isClusterNode()
+                && condition.online()
+                && condition.shuttingDown()
+                && !assignment.holds().hasHoldOn(node)
+                && !hasVmWithoutStop(node);
     }
 
     /// Whether the node is to be evacuated before it is fenced, and a resource can't leave it yet.
@@ -140,7 +144,8 @@ public final class FencingPlanner {
         }
     }
 
-    /// A guest node is fenced by the stop or restart of the resource that hosts it.
+    /// Plans the fencing of a guest node that needs a *reset*: the stop or restart of its launcher. No fence device takes
+    /// part, so the fencing is a pseudo-action that follows the launcher's stop.
     private void fenceGuestNode(Node node) {
         var launcher = node.launcher();
         boolean comesBack =

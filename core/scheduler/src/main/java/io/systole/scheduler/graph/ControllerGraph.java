@@ -18,8 +18,8 @@ import java.util.TreeMap;
 /// those of other transitions. Under `continuity` the step numbers also encode notes, which the next plan reads from the recorded
 /// results.
 public final class ControllerGraph {
-    /// The delay for `recheck-by`. By default the controller calls the scheduler again only after 15 minutes, but a plan may be
-    /// the first of several.
+    /// The delay for `recheck-by`. After a transition that went as planned, the controller by default calls the scheduler
+    /// again only after 15 minutes. But a plan may leave work for the next one, such as a VM on a drained host.
     private static final Duration SOON = Duration.ofSeconds(2);
 
     private final String featureSet;
@@ -75,6 +75,7 @@ public final class ControllerGraph {
         for (Step step : graph.stepsById().values())
             numbersWithNotes.put(step.id(), step.idWithNotes());
         List<Synapse> synapses = graph.synapses().stream().map(this::translate).toList();
+        // The hopeless steps can't happen, but others wait for them and refer to their numbers.
         return new TransitionGraph(
                 header, synapses, graph.hopeless().stream().map(this::translate).toList());
     }

@@ -21,7 +21,8 @@ import java.util.Optional;
 
 /// Resolves the deadlocks of a plan, such as two VMs that each wait for the other's room, and its [ArrivalConflicts], in
 /// which a resource would arrive on a node before the *residents* that are in its way have left. Decides which resource
-/// moves to a temporary target, or stays, in the next planning round.
+/// stays in the next planning round, or moves to a *temporary target*: a third node, on which a VM waits until its own
+/// target is free.
 record DeadlockResolver(
         Situation situation,
         RunningResources running,

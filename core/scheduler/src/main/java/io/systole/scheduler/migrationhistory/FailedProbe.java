@@ -28,15 +28,20 @@ public final class FailedProbe {
             String resource,
             OperationHistories status,
             Predicate<String> isReachable) {
+        // A shortcut: most resources have neither a failure nor a migration on record.
         if (status.isUneventful(resource)) return false;
         var entries = status.entries(host, resource);
         return isFailedProbeOrStop(latestResult(entries))
-                && (entries.stream().noneMatch(FailedProbe::impliesStart)
-                        || isStopAfterDeparture(entries))
+                && wasNeverStartedOrHasLeft(entries)
                 && status.nodes().stream()
                         .filter(other -> !other.equalsIgnoreCase(host))
                         .filter(isReachable)
                         .anyMatch(other -> runsOn(status.entries(other, resource)));
+    }
+
+    private static boolean wasNeverStartedOrHasLeft(List<HistoryEntry> entries) {
+        return entries.stream().noneMatch(FailedProbe::impliesStart)
+                || isStopAfterDeparture(entries);
     }
 
     /// Whether the resource migrated away, and only the stop that cleans up afterwards failed.

@@ -3,6 +3,10 @@ package io.systole.scheduler.plan;
 /// The effects that an order between two actions can have. An order may have several flags.
 ///
 /// Below, `first` is the earlier action of the order, and `then` the later one.
+///
+/// A moving resource gets a stop and a start even if it migrates live. They are then *part of a live migration*
+/// ([Action#isMigratable]), and the start is only a pseudo-action. If an order takes that status away, the resource is
+/// restarted instead. An action that *appears in the graph* is written there even if it is optional.
 public enum OrderFlag {
     /// `first` comes before `then`, if both happen.
     PLAIN,
@@ -29,7 +33,7 @@ public enum OrderFlag {
     GATE_COUNT,
     /// Links the steps of a live migration: if `then` can't be done live, `first` can't run.
     MIGRATION_CHAIN,
-    /// If `first` can't run, `then` becomes a real action instead of part of a live migration.
+    /// If `first` can't run, `then` is no longer part of a live migration, and no longer a pseudo-action.
     FALLBACK_REAL,
     /// If `first` can't run, `then` is required but can't run, whether its resource is active or not.
     ONE_WAY,

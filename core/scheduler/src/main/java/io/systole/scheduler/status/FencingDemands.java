@@ -23,7 +23,7 @@ final class FencingDemands {
 
     /// Records a request. A guest node is fenced by restarting its launcher. Any other node becomes unclean, and a remote
     /// node with a managed connection also needs that connection restarted (`needsReset`). A node keeps the first reason it
-    /// gets.
+    /// gets, unless a later one ends its evacuation.
     void request(Node node, FencingDemand demand) {
         var condition = builder.of(node);
         if (node.isGuest() && node.launcher().isPresent()) {
@@ -40,13 +40,13 @@ final class FencingDemands {
             condition.unclean = true;
             record(condition, demand);
         } else if (condition.isBeingEvacuated() && demand.evacuateUntil().isEmpty()) {
-            // A reason that allows no evacuation ends the evacuation.
+            // This demand leaves the VMs no time to migrate away, so it replaces the one that did.
             condition.fencing = Optional.of(demand);
         }
     }
 
-    /// Marks the launcher as failed, so that its recovery restarts the guest node. A launcher that has failed already is
-    /// recovered anyway, and an unmanaged one must not be touched.
+    /// Marks the launcher as failed in a way that only a stop can recover (`failToStop`), which restarts the guest node. A
+    /// launcher that has failed already is recovered anyway, and an unmanaged one must not be touched.
     private void resetGuest(NodeConditionBuilder guest, Primitive launcher) {
         var activity = builder.of(launcher);
         if (activity.failed || !activity.managed) return;

@@ -184,71 +184,88 @@ public record Audit(
                 group.members().forEach(member -> groupByMember.put(member.id(), group.id()));
         var affected = new LinkedHashMap<Origin, List<AffectedResource>>();
         for (EventImpact impact : trials) {
-            for (Outage it : impact.surprises()) {
-                String name = InstanceName.base(it.resource());
-                boolean isDown = it.to().isEmpty();
-                String root = InstanceName.base(it.root().resource());
-                var origin =
-                        new Origin(
-                                impact.event(),
-                                groupByMember.getOrDefault(root, root),
-                                isDown ? Effect.DOWN : Effect.RESTART);
-                // A clone instance has no identity across plans, so its goal names the node
-                // instead.
-                Goal goal =
-                        isDown && name.equals(it.resource())
-                                ? new Goal.Runs(name, /* copies= */ 1)
-                                : new Goal.Spared(name, it.from());
-                affected.computeIfAbsent(origin, _ -> new ArrayList<>())
-                        .add(
-                                new AffectedResource(
-                                        impact,
-                                        it.resource(),
-                                        root,
-                                        it.because(),
-                                        it.rules(),
-                                        goal));
-            }
-            for (EventImpact.Unpromoted it : impact.unpromoted())
-                affected.computeIfAbsent(
-                                new Origin(impact.event(), it.resource(), Effect.UNPROMOTED),
-                                _ -> new ArrayList<>())
-                        .add(
-                                new AffectedResource(
-                                        impact,
-                                        it.resource(),
-                                        it.resource(),
-                                        it.because(),
-                                        List.of(),
-                                        new Goal.Promoted(it.resource())));
-            // All resources that stay on a host form one finding, named after the first. Clone
-            // instances come last, because they stay only for the VMs that need them.
-            var stays =
-                    impact.stays().stream()
-                            .sorted(Comparator.comparing(Audit::isCloneInstance))
-                            .toList();
-            for (HeldResource it : stays) {
-                var origin =
-                        new Origin(
-                                impact.event(),
-                                InstanceName.base(stays.getFirst().resource()),
-                                Effect.STAY);
-                affected.computeIfAbsent(origin, _ -> new ArrayList<>())
-                        .add(
-                                new AffectedResource(
-                                        impact,
-                                        it.resource(),
-                                        origin.root(),
-                                        it.because(),
-                                        List.of(),
-                                        new Goal.Leaves(
-                                                InstanceName.base(it.resource()), it.node())));
-            }
+            addOutages(impact, groupByMember, affected);
+            addUnpromoted(impact, affected);
+            addStays(impact, affected);
         }
         return affected.entrySet().stream()
                 .map(it -> DraftFinding.of(it.getKey(), it.getValue()))
                 .sorted(Comparator.comparing(DraftFinding::finding, AuditFinding.WORST_FIRST))
                 .toList();
+    }
+
+    /// Adds the unexpected outages. Those that begin at members of the same group form one finding.
+    private static void addOutages(
+            EventImpact impact,
+            HashMap<String, String> groupByMember,
+            LinkedHashMap<Origin, List<AffectedResource>> affected) {
+        for (Outage it : impact.surprises()) {
+            String name = InstanceName.base(it.resource());
+            boolean isDown = it.to().isEmpty();
+            String root = InstanceName.base(it.root().resource());
+            var origin =
+                    new Origin(
+                            impact.event(),
+                            groupByMember.getOrDefault(root, root),
+                            isDown ? Effect.DOWN : Effect.RESTART);
+            // A clone instance has no identity across plans, so its goal names the node instead.
+            Goal goal =
+                    isDown && name.equals(it.resource())
+                            ? new Goal.Runs(name, /* copies= */ 1)
+                            : new Goal.Spared(name, it.from());
+            affected.computeIfAbsent(origin, _ -> new ArrayList<>())
+                    .add(
+                            new AffectedResource(
+                                    impact,
+                                    it.resource(),
+                                    root,
+                                    it.because(),
+                                    it.rules(),
+                                    goal));
+        }
+    }
+
+    private static void addUnpromoted(
+            EventImpact impact, LinkedHashMap<Origin, List<AffectedResource>> affected) {
+        for (EventImpact.Unpromoted it : impact.unpromoted())
+            affected.computeIfAbsent(
+                            new Origin(impact.event(), it.resource(), Effect.UNPROMOTED),
+                            _ -> new ArrayList<>())
+                    .add(
+                            new AffectedResource(
+                                    impact,
+                                    it.resource(),
+                                    it.resource(),
+                                    it.because(),
+                                    List.of(),
+                                    new Goal.Promoted(it.resource())));
+    }
+
+    /// Adds the resources that can't leave the host, as one finding that is named after the first. Clone instances come
+    /// last, because they stay only for the VMs that need them.
+    private static void addStays(
+            EventImpact impact, LinkedHashMap<Origin, List<AffectedResource>> affected) {
+        var stays =
+                impact.stays().stream()
+                        .sorted(Comparator.comparing(Audit::isCloneInstance))
+                        .toList();
+        for (HeldResource it : stays) {
+            var origin =
+                    new Origin(
+                            impact.event(),
+                            InstanceName.base(stays.getFirst().resource()),
+                            Effect.STAY);
+            affected.computeIfAbsent(origin, _ -> new ArrayList<>())
+                    .add(
+                            new AffectedResource(
+                                    impact,
+                                    it.resource(),
+                                    origin.root(),
+                                    it.because(),
+                                    List.of(),
+                                    new Goal.Leaves(
+                                            InstanceName.base(it.resource()), it.node())));
+        }
     }
 
     private static boolean isCloneInstance(HeldResource held) {
@@ -282,8 +299,8 @@ public record Audit(
                     worst);
         }
 
-        /// Returns the finding with a fix for all resources in `worst`, or else with a fix for just one, which may
-        /// help others too. That one is the last; the simulation then counts how many the fix helps.
+        /// Returns the finding with a fix for all resources in `worst`, or else with a fix for only the last of them.
+        /// Such a fix may help others too, so a simulation counts how many it helps.
         AuditFinding advised(EventSimulator events) {
             EventImpact impact = worst.getFirst().trial();
             Schedule schedule = events.schedule(impact.host(), impact.event(), impact.policy());
