@@ -176,8 +176,8 @@ final class DevCluster {
                         || cluster.recheck().filter(now().plus(SOON)::isAfter).isEmpty());
     }
 
-    /// Returns whether there are stray guests and no retry is pending. The scheduler's recheck timer can then be ignored, because
-    /// the host facts about stray guests are renewed before the timer fires.
+    /// Returns whether there are stray guests and no retry is pending. The host fact about a stray guest expires, and the
+    /// scheduler sets its timer for that moment. But the host renews the fact before then, so the timer can be ignored.
     private boolean hasOnlyStrays() {
         return !view().awaitsRetry() && !view().snapshot().observe().strays().isEmpty();
     }

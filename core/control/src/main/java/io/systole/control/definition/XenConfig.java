@@ -101,7 +101,8 @@ final class XenConfig {
         return name.find() ? name.group(1) : "";
     }
 
-    /// Returns the name as the agent `Xen` reads it: the rest of its line, unless that has a space, as before a comment.
+    /// Returns the name as the agent `Xen` reads it. Unlike `xl`, the agent does not parse the file, but takes the rest of
+    /// each `name` line. Returns empty if the result is not one plain word, for example because a comment follows the name.
     static String nameForAgent(String text) {
         String name =
                 Stream.of(text.split("\n", -1))

@@ -45,12 +45,13 @@ public interface Hypervisor {
     /// @param pause     how long the guest would be paused if the migration ended now
     record Copying(MigrationProgress progress, long remaining, long sent, Duration pause)
             implements Job {
+        /// Whether the memory is being copied for the first time. The progress has a round only after that pass.
         boolean isFirstPass() {
             return progress.round().isEmpty();
         }
 
         /// Returns the bytes that were left at QEMU's last scan for dirty pages. `remaining` falls to zero between two
-        /// scans, so they are also computed from the expected pause and the rate.
+        /// scans. The expected pause is the time needed to send those bytes, so they are also computed as pause times rate.
         long backlog() {
             return Math.max(remaining, pause.toMillis() * progress.rate().orElse(0) / 1000);
         }

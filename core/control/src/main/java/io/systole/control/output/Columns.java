@@ -60,11 +60,12 @@ public final class Columns {
                         cells.stream().map(it -> line < it.size() ? it.get(line) : "").toList());
     }
 
+    /// Wraps a cell at word boundaries. Only the width of the [Display] matters; its other settings are the usual defaults.
     private static List<String> lines(String cell, int width) {
-        var room = new Display(width, Tool.PACEMAKER, true, false, Optional.empty());
+        var display = new Display(width, Tool.PACEMAKER, true, false, Optional.empty());
         return cell.length() <= width
                 ? List.of(cell)
-                : new WrappedText(room).labelled("", cell).toString().lines().toList();
+                : new WrappedText(display).labelled("", cell).toString().lines().toList();
     }
 
     private static int width(List<List<String>> rows, int column) {

@@ -49,14 +49,17 @@ public final class ColocatedSet {
         if (known.get(resource.index())) return;
         add(resource);
         for (Colocation colocation : partners.thisWith(resource))
-            if (colocation.primary() != origin) follow(colocation, resource, colocation.primary());
+            if (colocation.primary() != origin
+                    && forcesSameNode(colocation, resource, colocation.primary()))
+                collect(colocation.primary());
         var dependents =
                 resource instanceof Clone clone
                         ? partners.clonesWithThis(clone)
                         : partners.withThis(resource);
         for (Colocation colocation : dependents) {
             Resource dependent = colocation.dependent();
-            if (dependent != origin) follow(colocation, dependent, resource, /* next= */ dependent);
+            if (dependent != origin && forcesSameNode(colocation, dependent, resource))
+                collect(dependent);
         }
     }
 
@@ -65,15 +68,11 @@ public final class ColocatedSet {
         known.set(resource.index());
     }
 
-    private void follow(Colocation colocation, Resource dependent, Resource primary) {
-        follow(colocation, dependent, primary, /* next= */ primary);
-    }
-
-    /// Collects `next`, one of the two resources, if the colocation forces them onto the same node.
-    private void follow(
-            Colocation colocation, Resource dependent, Resource primary, Resource next) {
-        if (!colocation.score().isInfinity()) return;
-        if (ColocationEffect.preview(colocation, dependent, primary, placements)
-                == ColocationEffect.LOCATION) collect(next);
+    /// Whether the colocation is mandatory, and would decide the dependent's node once the primary is placed. It would
+    /// not if it names a role that its resource won't have, or decides only which instance is promoted.
+    private boolean forcesSameNode(Colocation colocation, Resource dependent, Resource primary) {
+        return colocation.score().isInfinity()
+                && ColocationEffect.preview(colocation, dependent, primary, placements)
+                        == ColocationEffect.LOCATION;
     }
 }

@@ -28,7 +28,7 @@ public sealed interface UnconfirmedFailureState {
 
     /// The repetition has found the resource healthy, so the failure (the *alarm*) was false.
     ///
-    /// @param before a time soon after the alarm
+    /// @param before when the alarm reached its current stage, such as "refuted"; the alarm was raised before this time
     /// @param inARow the number of consecutive alarms; 0 once enough time has passed without another one
     /// @param failCounts the fail count attributes of the node that still include the alarm, each with the value that it
     ///     should have

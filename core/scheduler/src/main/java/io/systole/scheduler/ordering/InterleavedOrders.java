@@ -74,16 +74,16 @@ final class InterleavedOrders {
         return changed;
     }
 
-    /// Returns the partner's action that is waited for. In a bundle a stop is the container's action, and any other task is
-    /// that of the resource inside.
+    /// Returns the partner's action that is waited for. A primitive has no milestones, so its `start` stands for `running`
+    /// (`atomic`). In a bundle the resource inside counts, except for a stop, which ends only with that of the container.
     private Optional<Action> earlierAction(Resource partner, TaskName task) {
         TaskName instanceTask = task.atomic();
         Resource actor = instanceTask.equals(Task.STOP) ? partner : inside(partner);
         return draft.newest(actor, actor instanceof Primitive ? instanceTask : task);
     }
 
-    /// Returns the instance's action that waits. In a bundle a promotion or demotion is the action of the resource inside,
-    /// and any other task is the container's.
+    /// Returns the instance's action that waits. In a bundle that is the container's action, except for a promotion or
+    /// demotion, because only the resource inside has these roles.
     private Optional<Action> laterAction(Resource instance, TaskName task) {
         TaskName instanceTask = task.atomic();
         boolean concernsRole =

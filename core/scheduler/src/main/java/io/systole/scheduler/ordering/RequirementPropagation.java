@@ -108,10 +108,12 @@ final class RequirementPropagation {
         if (then.minimumRunnable() > 0) thenChanged = original.differsFrom(then);
         if (!thenChanged) return;
         // An action that can no longer run blocks colocated resources. For a primitive that happens
-        // before the later actions are updated, and for a group, clone or bundle afterwards.
+        // before the later actions are updated, and for a group, clone or bundle afterwards. With
+        // this sequence, an action that is blocked for several reasons reports Pacemaker's reason.
         boolean becameUnrunnable = original.runnable() && !then.isRunnable();
         boolean ofCollective = then.resource().orElse(null) instanceof Collective;
         if (becameUnrunnable && !ofCollective) blocking.spread(then, this);
+        // The change may affect the relations that were applied above, so they are applied again.
         update(then);
         updateAfter(then);
         if (becameUnrunnable && ofCollective) blocking.spread(then, this);

@@ -49,10 +49,10 @@ public final class Probes {
     private final Assignment assignment;
     private final ProbeScope scope;
 
-    /// With `excludedNodes`, what this stage reports in its [DiscoveryLimits]: the clones that were considered for probes,
-    /// and the nodes that a clone's exclusive discovery rules out.
+    /// The clones that were considered for probes. As in Pacemaker, later stages see their instances sorted by number.
     private final Set<Clone> probedClones = new LinkedHashSet<>();
 
+    /// The nodes on which a clone with exclusive discovery must not be probed, and therefore can't run.
     private final Map<Clone, List<Node>> excludedNodes = new LinkedHashMap<>();
 
     private Probes(Planning planning) {
@@ -93,17 +93,21 @@ public final class Probes {
                     if (state instanceof MigrationState.PossiblyCopying)
                         queueBehindMigration(probe, primitive, node);
                 }
-                // A VM may also have migrated without any history showing it, because a host has
-                // lost its history. That is not examined for a stray guest, whose host is known.
+                // The host of a stray guest is known, so there is nothing more to look for.
                 if (state instanceof MigrationState.Stray) return;
-                // A host without a history is probed even if probes are disabled there.
-                for (Node node : arrivals.withoutHistory(primitive))
-                    if (scope.isBlindSpot(primitive, node)) probe(primitive, node);
-                // Before the VM is started, the nodes whose results may be stale are probed again.
-                for (Node node : arrivals.nodesToProbe(primitive))
-                    probeAfter(arrivals.hostsWithoutHistory(primitive), primitive, node);
+                probeForUnseenArrival(primitive, arrivals);
             });
         }
+    }
+
+    /// Looks for a VM that may have migrated without any history showing it, because a host has lost its history.
+    private void probeForUnseenArrival(Primitive vm, UnseenArrivals arrivals) {
+        // A host without a history is probed even if probes are disabled there.
+        for (Node node : arrivals.withoutHistory(vm))
+            if (scope.isBlindSpot(vm, node)) probe(vm, node);
+        // Before the VM is started, the nodes whose results may be stale are probed again.
+        for (Node node : arrivals.nodesToProbe(vm))
+            probeAfter(arrivals.hostsWithoutHistory(vm), vm, node);
     }
 
     /// Whether the cluster would let a stray guest keep running after a probe has found it. If not, the guest is not probed, and
@@ -230,9 +234,10 @@ public final class Probes {
         probe.require(); // probes are allowed even for unmanaged resources
         fencingRequests.unfenceBefore(probe, Necessity.REQUIRED);
         boolean active = situation.of(resource).active().contains(node);
-        // The expected exit code is 7 for "not running", 8 for "promoted", and otherwise 0. With
-        // `isOutOfSight` the agent can't see its running guest, so 7 is expected: an unexpected
-        // result would replace the failed migrate_from, the only record that survives a rewrite.
+        // The expected exit code is 7 for "not running", 8 for "promoted", and otherwise 0.
+        // A guest is out of sight if its agent may miss it, for example without the domain XML.
+        // Then 7 is expected although the guest runs. An unexpected result would be recorded as
+        // a failure, and replace the failed migrate_from, the only record that survives a rewrite.
         if (!active || situation.of(resource).migration().isOutOfSight())
             probe.setMeta("op_target_rc", "7");
         else if (assignment.currentRole(resource) == Role.PROMOTED)

@@ -85,7 +85,9 @@ public final class AwaitedServices {
         return Collections.unmodifiableMap(waits);
     }
 
-    /// Returns the starts that are ordered after the VM's start. Also returns the VM's own migration, which would end the check.
+    /// Returns the starts that are ordered after the start of a booting VM. The VM runs already, so its start is normally
+    /// an optional action of the plan. Also returns the VM's own migration, because the check runs on its present host,
+    /// and ends when the guest leaves.
     private List<PlannedAction> waitingFor(
             Resource vm, Map<PlannedAction, List<PlannedAction>> followers) {
         var found = new ArrayList<PlannedAction>();

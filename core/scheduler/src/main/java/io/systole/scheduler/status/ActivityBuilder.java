@@ -52,6 +52,7 @@ final class ActivityBuilder {
     /// The agent can't find the resource with its changed parameters.
     boolean missedAfterChange;
 
+    /// Present while the check of the changed parameters (`on-change=keep`) has no clear result.
     Optional<InconclusiveChange> changeDoubt = Optional.empty();
 
     /// The resource is no longer configured, and its history names the VM or container that contained it.
@@ -65,7 +66,10 @@ final class ActivityBuilder {
     MigrationStatus migrations = MigrationStates.NO_MIGRATION;
     UnfitHosts unfit = UnfitHosts.NONE;
     Optional<Pending> pending = Optional.empty();
+
+    /// The name of this instance in the histories, if it differs from its id.
     Optional<String> historyId = Optional.empty();
+
     Optional<Lock> lock = Optional.empty();
 
     /// The node to which the resource seems to have migrated, if no arrival monitor has run there since.
@@ -80,7 +84,8 @@ final class ActivityBuilder {
         limitNextRole();
     }
 
-    /// The target role can only lower the next role, not raise it.
+    /// Lowers `requestedRole`, the highest role that the resource may have next, to its `target-role`. A limit that the
+    /// history has set is never raised. `UNKNOWN` means that there is no limit.
     void limitNextRole() {
         Role wanted = resource.options().targetRole();
         if (wanted == Role.UNKNOWN) return;
