@@ -162,15 +162,17 @@ public final class SimulatedServices {
         }
         boolean isProbe = call.is(Task.MONITOR) && !call.recurs();
         if (configuredCheck(call).isEmpty() || isProbe) return true;
-        // The service is checked after a start and after a migration. Any other call leaves a
-        // background wait alone, and records a result only if it is the first or a success.
+        // The service is checked after a start, and in the first call after a migration. Any other
+        // call does nothing while the script waits in the background. Otherwise it records its
+        // result only if the VM was never checked before, or if the service is up.
         if (call.waitsInBackground())
             awaitInBackground(vm, host, configuredCheck(call).orElseThrow().timeout());
         else if (call.is(Task.START)) check(vm, host, Occasion.START);
         else if (isAwaited(vm) && !arrived.contains(vm)) return true;
         else if (arrived.contains(vm)) check(vm, host, Occasion.MIGRATION);
         else if (!checked.contains(vm) || isUp(vm)) check(vm, host, Occasion.OTHER);
-        // A failed check fails only a recurring monitor, and only if a restart is wanted.
+        // A failed check is normally only recorded. With `on-migration-check-fail=restart`, one
+        // after a migration also fails the recurring monitor, so that Pacemaker restarts the VM.
         return !call.recurs() || isUp(vm) || !asksForRestart(vm);
     }
 

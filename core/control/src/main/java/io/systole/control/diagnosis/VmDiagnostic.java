@@ -68,7 +68,7 @@ final class VmDiagnostic {
         diagnostic.migrationOptions(found);
         diagnostic.stickiness(found);
         diagnostic.management(found);
-        diagnostic.changes(found);
+        diagnostic.onChange(found);
         diagnostic.migrationChecks(found);
         diagnostic.emptyMigrationChecks(found);
         diagnostic.serviceChecks(found);
@@ -95,7 +95,8 @@ final class VmDiagnostic {
         var simulatedTogether = new ArrayList<String>();
         var fixes = new ArrayList<Fix>();
         for (String vm : withoutMigration.stream().limit(MAX_SIMULATED_VMS).toList()) {
-            // This VM may depend on an earlier one, so their fixes are simulated together.
+            // This VM may depend on an earlier one, so their fixes are simulated together. A VM
+            // that the fix would not help is left out of the finding.
             simulatedTogether.add(vm);
             allowMigration(vm, simulatedTogether)
                     .ifPresentOrElse(
@@ -175,7 +176,8 @@ final class VmDiagnostic {
                             command(withoutStickiness, "resource-stickiness", "100")));
     }
 
-    private void changes(Consumer<Finding> found) {
+    /// Reports VMs that a changed parameter would reboot, because `on-change` is not set or `keep` can't work.
+    private void onChange(Consumer<Finding> found) {
         if (cluster.snapshot().policy() == Policy.PACEMAKER) return;
         List<String> ineffective =
                 idsMatching(vm ->
@@ -203,6 +205,8 @@ final class VmDiagnostic {
                             command(undecided, "on-change", "keep")));
     }
 
+    /// Whether each monitor writes the running guest's definition to the file that the parameters name. `on-change=keep`
+    /// runs a monitor with the new parameters, which would then overwrite the new file.
     private static boolean overwritesDefinition(PrimitiveDefinition vm) {
         return vm.instanceAttributes().stream()
                 .flatMap(block -> block.pairs().stream())
@@ -210,6 +214,8 @@ final class VmDiagnostic {
                         pair -> vm.agent().overwritesDefinition(Map.of(pair.name(), pair.value())));
     }
 
+    /// Reports a `migration-check` under Pacemaker before 2.1.5. There a migration has no history entry of its own, and the
+    /// checking monitor would replace the record of it.
     private void migrationChecks(Consumer<Finding> found) {
         if (pacemaker.recordsMigrationsSeparately()) return;
         List<String> ineffective =

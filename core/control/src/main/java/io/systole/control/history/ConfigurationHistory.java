@@ -94,9 +94,9 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
             boolean isChange =
                     changes.isEmpty()
                             || !CibValues.hasSameConfiguration(documents.getLast(), document);
-            // In two cases the CIB names the author of the latest known change. Either its
-            // configuration is unchanged. Or it results from a patch, which does not update the
-            // author's attributes; so the author is recorded before the new change is added.
+            // The CIB's `update-*` attributes name who changed it last. In a CIB that results from
+            // a patch they lag one change behind. So they belong to the change that was added last
+            // if this CIB has the same configuration, or if it is patched.
             if (!isChange || entry.update().patch().isPresent()) noteAuthor(document);
             if (isChange) add(entry.at(), document);
         }

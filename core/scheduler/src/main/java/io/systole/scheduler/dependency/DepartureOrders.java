@@ -75,24 +75,20 @@ record DepartureOrders(
         // dependant's migration into a stop and a start.
         var flagsWithoutOverlap =
                 flags.has(OrderFlag.PULLS_FIRST) ? flags.with(OrderFlag.LEAVES_FIRST) : flags;
-        boolean startsAfterOthers = startsAfterOthers(supplier, usedOnTarget);
+        boolean targetStartsAfterStops = targetStartsAfterStops(supplier, usedOnTarget);
+        // Whether the dependant needs instances on other nodes, by a mandatory ordering without a
+        // minimum. It then does not survive the failure of one that it uses.
         boolean restartsAfterFailure =
                 servedBy == ServedBy.OTHER_NODES
                         && minimum.isEmpty()
                         && pair.force() == Force.MANDATORY_INVERSE;
         for (Primitive server : usedNow) {
-            // A failed instance can't be kept running. So a dependant that stays on its node
-            // restarts, and then uses another instance: the instance's stop requires its start.
             if (restartsAfterFailure && situation.of(server).failed() && staysOnItsNode(user))
-                orders.add(
-                        new Event(server, supplier.task()),
-                        new Event(user, dependant.task().inverse().orElseThrow()),
-                        OrderFlag.PLAIN,
-                        OrderFlag.PULLS_THEN);
+                restartAfter(new Event(server, supplier.task()), dependant);
             // There is no overlap if the target's instance comes up only after this one has
             // stopped, for example because it is the same instance.
             boolean lacksOverlap =
-                    startsAfterOthers
+                    targetStartsAfterStops
                             || (usedOnTarget.contains(server)
                                     && !handover.startsBeforeStop(server));
             // Instances on other nodes stay up and serve the dependant, so this one need not wait.
@@ -113,6 +109,16 @@ record DepartureOrders(
         }
     }
 
+    /// Makes the stop of a failed instance require the dependant's start. The dependant therefore restarts, and then uses
+    /// another instance.
+    private void restartAfter(Event instanceStop, Event dependantStop) {
+        orders.add(
+                instanceStop,
+                new Event(dependantStop.resource(), dependantStop.task().inverse().orElseThrow()),
+                OrderFlag.PLAIN,
+                OrderFlag.PULLS_THEN);
+    }
+
     private boolean staysOnItsNode(Primitive user) {
         return situation.of(user).active().contains(assignment.node(user).orElseThrow());
     }
@@ -128,7 +134,7 @@ record DepartureOrders(
     }
 
     /// Whether the clone's instances stop before others start, and an instance that the target needs has yet to start.
-    private boolean startsAfterOthers(Event supplier, Set<Primitive> usedOnTarget) {
+    private boolean targetStartsAfterStops(Event supplier, Set<Primitive> usedOnTarget) {
         if (!(supplier.resource() instanceof Clone clone) || handover.needsNoSequence(clone))
             return false;
         for (Primitive server : usedOnTarget)

@@ -44,8 +44,8 @@ public final class GraphWriter {
     public static TransitionGraph write(
             ActionPlan plan, Situation situation, Assignment assignment) {
         var writer = new GraphWriter(plan, situation, assignment);
-        // The header comes first, because evaluating the parameters of the steps must not influence
-        // `recheck-by`.
+        // The header has `recheck-by`, the earliest time at which a rule evaluated so far changes.
+        // Writing the steps evaluates the rules of their parameters, which must not count for it.
         var header = GraphHeader.of(situation);
         for (PlannedAction action : plan.chosen()) writer.write(action);
         return new TransitionGraph(header, writer.synapses, writer.missingInputs());
@@ -54,14 +54,15 @@ public final class GraphWriter {
     private void write(PlannedAction action) {
         written.set(action.id());
         var inputIds = new ArrayList<Integer>();
-        // Whether the action follows the resource's own `migrate_from`. Such a stop of a remote
-        // connection only cleans up, and does not take the remote node down.
+        // Whether the action follows the resource's own `migrate_from`. This matters for the stop
+        // of a remote connection, which then only cleans up, and leaves the remote node up.
         boolean arrives = false;
         for (PlannedInput input : plan.inputs(action)) {
             // As in Pacemaker, even a `migrate_from` that can't happen counts.
             arrives |=
                     input.action().is(Task.MIGRATE_FROM)
                             && input.action().isOfSameResourceAs(action);
+            // An input is "taken" if the action really has to wait for it.
             if (!input.isTaken()) continue;
             inputIds.add(input.action().id());
             awaited.set(input.action().id());
@@ -76,7 +77,8 @@ public final class GraphWriter {
                 new Synapse(synapses.size(), priority, steps.write(action, arrives), inputIds));
     }
 
-    /// Returns the steps that others wait for, but that are not in the graph.
+    /// Returns the steps that others wait for, but that are not in the graph because they can't happen.
+    /// A transition with such a step gets stuck.
     private List<Step> missingInputs() {
         var missing = (BitSet) awaited.clone();
         missing.andNot(written);

@@ -111,10 +111,12 @@ final class PlanEffects {
     private Set<Node> activeNodes(Primitive resource) {
         var activity = situation.of(resource);
         var activeNodes = new LinkedHashSet<>(activity.active());
-        // Under `pacemaker` the source of a failed migration counts as a leftover, too. If a failed
-        // resource has only leftovers, they are kept, so that its stop is an interruption.
-        if (!activity.failed() || !activity.migrations().leftovers().containsAll(activeNodes))
-            activeNodes.removeAll(activity.migrations().leftovers());
+        // Under the policy `pacemaker` the source of a failed migration counts as a leftover, too.
+        // Without that node the resource would seem to run nowhere, and its stop would not count as
+        // an interruption.
+        boolean failedWithOnlyLeftovers =
+                activity.failed() && activity.migrations().leftovers().containsAll(activeNodes);
+        if (!failedWithOnlyLeftovers) activeNodes.removeAll(activity.migrations().leftovers());
         return activeNodes;
     }
 }

@@ -46,12 +46,14 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
             // instead.
             if (relation.has(OrderFlag.LEAVES_FIRST) && first.task().isMigration()) return false;
             if (relation.flags().isWithin(notBlocking)) return false;
-            // For these two flags, the propagation of orders has already decided whether `then`
-            // can run without `first`.
+            // `then` needs only some of its earlier actions (`GATE_COUNT`), or `first` is a step of
+            // a live migration that was given up (`MIGRATION_CHAIN`). The propagation of orders has
+            // already decided whether `then` can run without `first`.
             if (relation.has(OrderFlag.GATE_COUNT) || relation.has(OrderFlag.MIGRATION_CHAIN))
                 return false;
         }
-        // Two resources that both migrate live stay up, so neither waits for the other.
+        // A "migratable" action is part of a live migration, or lets dependants migrate live. Two
+        // resources that both migrate live stay up, so neither waits for the other.
         if (relation.has(OrderFlag.LEAVES_FIRST) && first.isMigratable() && then.isMigratable())
             return false;
         if (relation.has(OrderFlag.FIRST_NOT_MIGRATING) && first.isMigratable()) return false;
@@ -116,7 +118,8 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
         return action.key().endsWith("_stop_0");
     }
 
-    /// Whether `then` belongs to a clone, and `first` stops a failed, unmanaged resource. The clone doesn't wait for that stop.
+    /// Whether `then` belongs to a clone, and `first` stops a failed, unmanaged resource. The cluster can't run that stop,
+    /// and as in Pacemaker, the clone doesn't wait for it.
     private boolean isImpossibleStop(Action first, Action then) {
         return first.resource().isPresent()
                 && then.resource().orElse(null) instanceof Clone

@@ -50,9 +50,10 @@ public final class MonitorRetries {
                             failure.resource(), Task.MONITOR, wanted.interval(), failure.node());
             monitor.setMeta(MonitorRetry.META, Integer.toString(wanted.note().code()));
             monitor.setMeta("op_target_rc", Integer.toString(wanted.expectedExitCode()));
-            // While the failure stays in the history, only a later success refutes it. So the
-            // monitor runs at once, or after the pause if it repeats the failed check. Otherwise a
-            // monitor with `interval-origin` may wait for its next scheduled time.
+            // The monitor runs at once, or after the pause if it repeats the failed check. The
+            // exception is a monitor with `interval-origin`, which keeps the delay until its next
+            // scheduled time. Even that one must not wait while the failure stays in the history,
+            // because only a later success refutes the failure.
             boolean failureStays =
                     failure.isOpen() || (clearing.isEmpty() && !failure.failures().isEmpty());
             if (failureStays || !monitor.meta().containsKey("interval-origin")) {
@@ -64,7 +65,8 @@ public final class MonitorRetries {
             // This keeps the controller from counting the same failure again. The scheduler still
             // acts on the result.
             if (failure.isOpen()) monitor.setMeta("on-fail", "ignore");
-            // Clear first: if a new failure is cleared by accident, the monitor reports it again.
+            // The clearing may also erase a failure that has happened since this plan was made. It
+            // comes first, so that the monitor then reports that failure again.
             clearing.ifPresent(it -> draft.relate(it, monitor, OrderFlag.PLAIN));
             for (Action action : otherActions) draft.relate(monitor, action, OrderFlag.PLAIN);
         }

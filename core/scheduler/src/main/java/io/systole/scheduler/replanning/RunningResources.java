@@ -27,7 +27,9 @@ public record RunningResources(Situation situation, Constraints constraints) {
                 && !resource.isRemoved();
     }
 
-    /// Whether the resource has not failed, runs on one clean node or migrates to another, and is managed.
+    /// Whether the resource has not failed, and the cluster may act on it: it is managed, not blocked, and not frozen by a
+    /// lost ticket. It must also run on exactly one node, or be between the two halves of a migration. Its [#node] must be
+    /// clean, that is, online and not about to be fenced.
     public boolean isHealthy(Primitive resource) {
         ResourceActivity activity = situation.of(resource);
         boolean isSomewhere = activity.active().size() == 1 || activity.halfDone().isPresent();
@@ -50,8 +52,8 @@ public record RunningResources(Situation situation, Constraints constraints) {
                         .anyMatch(it -> situation.of(it).failed() && !situation.of(it).blocked());
     }
 
-    /// Whether the resource lacks quorum or its ticket. Such a resource may be started elsewhere at any moment, so it must not be
-    /// held for the sake of a dependant.
+    /// Whether the resource lacks quorum or its ticket. The partition or site that has it may start the resource at any
+    /// moment, so the resource must not be held here for the sake of a dependant.
     public boolean mustStop(Primitive resource) {
 
         return constraints.lacksTicket(resource)
@@ -72,7 +74,7 @@ public record RunningResources(Situation situation, Constraints constraints) {
                 .orElseGet(() -> activity.active().getFirst());
     }
 
-    /// Whether the resource's own migration decides where it must be.
+    /// Whether the state of an earlier migration binds the resource to a node for now, whatever its scores are.
     public boolean settlesMigration(Primitive resource) {
         return situation.of(resource).migrations().decidesNode();
     }

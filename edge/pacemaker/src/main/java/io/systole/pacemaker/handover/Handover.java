@@ -158,8 +158,8 @@ public final class Handover {
 
     /// Makes Pacemaker's own scheduler the scheduler of this host.
     ///
-    /// Pacemaker's scheduler does not know `continuity`, so under that policy `--yes` is required. Because the option is
-    /// routine here, it allows only resetting the policy and probing resources again, and no outage.
+    /// Pacemaker's scheduler does not know `continuity`, so under that policy `--yes` is required. It then lets the
+    /// command reset the policy. Unlike elsewhere, it is no consent to an outage, because everyone has to give it.
     public HandoverResult useStock(Approval approval) throws ToolException {
         Program program = local.program();
         Optional<SchedulerStatus> before = finishInterruptedExchangeIfRunning(approval);
@@ -188,7 +188,8 @@ public final class Handover {
                       2. systole scheduler use stock           on each host, the DC last
                     `systole scheduler use stock --yes` does both for this host.\
                     """);
-        // The preparation for leaving the policy may already change the cluster.
+        // `ContinuityExit` already changes the cluster: it deletes the histories for which
+        // Pacemaker's rules would interrupt a resource, and has these resources probed again.
         boolean leavesContinuity = isContinuity && approval == Approval.GIVEN;
         mayHaveChanged |= leavesContinuity;
         var objection =
@@ -310,6 +311,7 @@ public final class Handover {
         return Optional.empty();
     }
 
+    /// Returns the result for a switch that is in place, but whose old daemon can't be ended now without harm.
     private static Done postponed(Postponement postponement) {
         return new Done(
                 "The change takes effect at Pacemaker's next start on this host. "
