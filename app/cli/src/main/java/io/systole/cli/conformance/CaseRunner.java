@@ -31,6 +31,10 @@ import java.util.stream.Collectors;
 
 /// Simulates the CIB of one conformance case, and renders the summary, transition graph, dot graph and scores. It ignores the
 /// Pacemaker version that the CIB names, and behaves as the newest, which recorded the expected outputs.
+///
+/// A case is a CIB with the outputs that Pacemaker has produced for it.
+///
+/// @param present the real time. A case is decided for this time unless its arguments or its CIB give one
 public record CaseRunner(Policy policy, Instant present) {
 
     /// The outputs of a case, or the reason why there are none.

@@ -47,7 +47,7 @@ final class InputFiles {
     /// The location and the sort keys of one file.
     ///
     /// @param source the command-line argument in which it was found
-    /// @param heldSize the bytes needed to keep an archive member in memory; 0 for a file that can be opened by its name
+    /// @param heldSize its size in bytes if it is an archive member; 0 for a file that can be opened by its name
     /// @param at empty for a CIB that is not a saved scheduler input
     private record Head(
             Path source, String name, int heldSize, Optional<Instant> at, CibVersion version) {}
@@ -257,7 +257,8 @@ final class InputFiles {
                 .then(this::parsed);
     }
 
-    /// Decompresses a single file, which `how` passes to a search.
+    /// Decompresses a single file, which `how` passes to a search. The filter `wanted` applies only to the members of an
+    /// archive or directory, so rejecting all of them leaves just the file itself.
     private Read<SearchResult.Text> unpacked(String name, Consumer<CibFileSearch> how) {
         var found = new ArrayList<SearchResult>();
         how.accept(new CibFileSearch(limits, /* wanted= */ _ -> false, found::add));

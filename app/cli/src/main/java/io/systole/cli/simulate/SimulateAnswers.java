@@ -27,8 +27,7 @@ record SimulateAnswers(SimulateOptions options) {
 
     private Answers answers(Schedule schedule, Optional<ImpactReport> impact) {
         Explanation explanation = schedule.explanation();
-        // Data means JSON or YAML, as opposed to text.
-        boolean isData = options.isData();
+        boolean isJsonOrYaml = options.isData();
         // An advisor has a limited budget of simulations, so each query below gets its own. The
         // unrequested explanations of interruptions share this one.
         var advisor = Advisor.of(schedule);
@@ -38,9 +37,10 @@ record SimulateAnswers(SimulateOptions options) {
                         .flatMap(resource -> Advisor.of(schedule).why(resource).stream())
                         .distinct()
                         .toList();
-        // The choices of nodes: all of them in data with scores, otherwise those of --why.
+        // How nodes were chosen is shown for all resources if JSON or YAML is printed with scores,
+        // and otherwise only for the resources of --why.
         var choices =
-                isData && options.output.scores.isGiven()
+                isJsonOrYaml && options.output.scores.isGiven()
                         ? explanation.choices()
                         : options.why.given().stream()
                                 .flatMap(resource -> explanation.choices(resource).stream())
@@ -48,9 +48,9 @@ record SimulateAnswers(SimulateOptions options) {
                                 .toList();
         // Unrequested explanations are left out of the text of crm_simulate, which must stay exact.
         boolean explainsInterruptions =
-                !options.hasWhyOption() && (!options.isCrmSimulateFormat() || isData);
+                !options.hasWhyOption() && (!options.isCrmSimulateFormat() || isJsonOrYaml);
         // The text begins with the impact, which already gives the reason for each interruption.
-        boolean isImpactPrinted = impact.isPresent() && !isData;
+        boolean isImpactPrinted = impact.isPresent() && !isJsonOrYaml;
         return new Answers(
                 explainsInterruptions && !isImpactPrinted
                         ? Stream.concat(
@@ -63,7 +63,9 @@ record SimulateAnswers(SimulateOptions options) {
                 choices,
                 // The text of an answer to --why or --why-not comes without the impact.
                 impact.filter(_ ->
-                                isData || !options.hasWhyOption() || options.isCrmSimulateFormat())
+                                isJsonOrYaml
+                                        || !options.hasWhyOption()
+                                        || options.isCrmSimulateFormat())
                         .map(it -> AdvisedImpact.of(it, () -> Advisor.of(schedule))),
                 OperatorReasonText.NONE);
     }

@@ -188,12 +188,13 @@ final class DomainUses {
     private void network(Element adapter) {
         switch (adapter.attribute("type", "")) {
             case "hostdev", "vdpa" -> {
-                // libvirt unplugs such a device for the migration.
+                // A device with transient teaming is no obstacle: it is unplugged for a migration.
                 if (!value(adapter, "teaming", "type").equals("transient")) passedThrough(adapter);
             }
             case "direct" ->
                     unchecked.add(tag(adapter) + " with " + value(adapter, "source", "dev"));
             default -> {
+                // If the adapter names a libvirt network, each host takes the bridge from that.
                 if (value(adapter, "source", "network").isEmpty())
                     use(Role.BRIDGE, value(adapter, "source", "bridge"));
                 noteIfHasPath(adapter);

@@ -54,12 +54,12 @@ public final class PrecheckPolicy {
         };
     }
 
-    /// Returns the VMs that name a definition file.
+    /// Returns the VMs that name a definition file, wherever they run, with their parameters as evaluated for the host.
     public static List<Hypervisor.Guest> defined(Snapshot cluster, NodeName host) {
         return guests(cluster, host, _ -> true);
     }
 
-    /// Returns the VMs that name a definition file, run, and may migrate live.
+    /// Returns those of the [#defined] VMs that run on any host, and may migrate live.
     public static List<Hypervisor.Guest> guests(Snapshot cluster, NodeName host) {
         return guests(cluster, host, it -> it.migratable() && !it.nodes().isEmpty());
     }
@@ -100,7 +100,7 @@ public final class PrecheckPolicy {
     }
 
     /// Selects the VMs that run on the host. Only for these VMs does a migration connection start from this host. A VM is
-    /// left out if its agent may be unable to see the guest (`isOutOfSight`).
+    /// left out if its agent may report "not running" for a guest that runs (`isOutOfSight`), as for a stray guest.
     public static List<Hypervisor.Guest> local(
             List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
         Set<String> here =

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /// The results of one host's migration prechecks, as it publishes them in a private node attribute:
 /// `TIME REQUEST BOOT|web defines CHECKSUM DOMAIN|web file-missing /srv/web.img|db,web unreachable xen2 TEXT|db unchecked files - TEXT`.
 ///
-/// @param request the highest value of `HostSignals.CHECK_REQUEST` that the host had seen when it began the prechecks
+/// @param request the newest request that this report answers. Prechecks are requested by raising the counter
+///     `HostSignals.CHECK_REQUEST`, and this is its highest value that the host had seen when it began them
 /// @param boot    an id that changes when the host reboots
 public record PrecheckReport(Instant at, long request, String boot, List<PrecheckResult> results) {
     /// The longest time between two reports of a host.
@@ -61,8 +62,9 @@ public record PrecheckReport(Instant at, long request, String boot, List<Prechec
         return text.toString();
     }
 
-    /// Returns the entries of the value. Earlier versions of Systole understand only entries with one VM. So only warnings,
-    /// which are many and alike, list several VMs in one entry.
+    /// Returns the entries of the value. Warnings are many and alike, so an entry lists all VMs with the same warning. A
+    /// host with an earlier version of Systole understands only entries with one VM, and misses those warnings. It must not
+    /// miss the other results, so each of them has its own entry.
     private List<String> entries() {
         var entries = new ArrayList<String>();
         // The VMs that have each warning.

@@ -159,8 +159,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     /// Returns the reported defects of the target, such as a missing disk, that prevent a requested move.
     List<MigrationProblem> defectsOfMove(String resource, NodeName target) {
         List<String> parts = NameLookup.parts(changed, resource);
-        // The changed CIB must have the location rule for this move. The target must have defects
-        // now, but only those are returned that remain after the running work, such as a backup.
+        // Nothing is returned unless the changed CIB requests this move, and the target has defects
+        // now. Defects that end with the running work, such as a backup, are left out.
         boolean applies =
                 MigrationRule.target(changed, resource).equals(Optional.of(target))
                         && !ForcedMigrations.obstacles(before, parts, List.of(target)).isEmpty();
@@ -286,6 +286,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         isForced || !request.needsPrechecks()
                                 ? Optional.empty()
                                 : precheckRefusal())
+                // A request without prechecks, such as a stop, can lose data too.
                 .or(() -> isForced ? Optional.empty() : new GuestLosses(this).ofData())
                 .or(() -> isForced ? Optional.empty() : new AwaitedDiskJobs(this).refusal(request));
     }

@@ -30,6 +30,9 @@ final class MatchingInstances {
     }
 
     /// Returns an instance that will have the role, on a node with the same value of the attribute as the dependent's.
+    ///
+    /// A guest node has either its own attributes or its host's, depending on the resource for which they are read. Here
+    /// those of both nodes are read for the primary's instance.
     Optional<Resource> of(Resource dependent, Clone primary, Role role, String attribute) {
         return search(
                 dependent,
@@ -69,7 +72,8 @@ final class MatchingInstances {
         return Optional.empty();
     }
 
-    /// Returns the nodes to search: the dependent's node if it has one, or else all its nodes, the best first.
+    /// Returns the nodes to search: the one to which the dependent is assigned, or else all for which it has a score, the
+    /// best first. A collective counts as assigned if its assigned primitives share one node.
     private List<Node> candidates(Resource dependent) {
         var location = placements.location(dependent);
         if (location.isPresent()) return List.of(location.get());

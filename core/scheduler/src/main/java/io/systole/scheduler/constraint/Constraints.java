@@ -127,7 +127,7 @@ public final class Constraints {
         return orderings;
     }
 
-    /// Returns the `on-move` setting of this ordering, or else that of the dependent resource.
+    /// Returns the `on-move` setting of this ordering, or else that of its dependant, `then`.
     public OnMove onMove(String constraintId, Resource then) {
         OnMove configured = onMove.getOrDefault(constraintId, OnMove.UNSPECIFIED);
         return configured == OnMove.UNSPECIFIED ? OnMove.of(then) : configured;
@@ -143,7 +143,9 @@ public final class Constraints {
         return afterPlacement.thisWith(dependent);
     }
 
-    /// Returns the effective colocations of every resource during placement.
+    /// Returns the effective colocations of every resource during placement. They are based on a copy of the index.
+    ///
+    /// @param progress tells how far placement has come, on which it depends whether some colocations count
     public ColocationPartners partners(ColocationPartners.Progress progress) {
         return new ColocationPartners(colocations.copy(), progress);
     }

@@ -101,7 +101,8 @@ final class ProbeOrders {
     }
 
     /// Delays the stop of each resource that would restart because the probed resource starts, until the probe has finished.
-    /// It follows the orders from `then` to all actions that `then` would make required.
+    /// The probe may find the resource running, and then neither the start nor the restarts are needed. This method follows
+    /// the orders from `then` to all actions that `then` would make required.
     ///
     /// @param seen the actions that were visited already
     private void delayRestarts(Action probe, Action then, Set<Action> seen) {
@@ -166,7 +167,8 @@ final class ProbeOrders {
     }
 
     /// Returns the flags for the order after a probe. It only sets a sequence, but keeps the conditions under which the
-    /// order after the stop applies. Flags that consist only of such a condition stay as they are.
+    /// order after the stop applies: that both actions are on the same node, or that the first is not part of a live
+    /// migration. Flags that consist only of a condition on the node stay as they are.
     private static OrderFlags flagsFor(OrderFlags flags) {
         if (flags.isJust(OrderFlag.REQUIRED_SAME_NODE)
                 || flags.isJust(OrderFlag.SAME_NODE_OR_TARGET)) return flags;

@@ -39,7 +39,8 @@ public final class PostponedMigrations {
         this.migrating = analysis.migrating().stream().filter(this::canWait).toList();
     }
 
-    /// Returns the sets of holds to try: for all voluntary migrations, then only for those that no urgent work waits for.
+    /// Returns alternative sets of holds, of which the caller uses the first that does no harm. The first set postpones all
+    /// voluntary migrations. That may block the urgent work itself, so the second spares the migrations that it waits for.
     public List<List<Hold>> forUrgentWork() {
         if (urgent.works().isEmpty()) return List.of();
         Optional<UrgentWork> anyWork = urgent.first(/* except= */ Set.of());
@@ -51,6 +52,7 @@ public final class PostponedMigrations {
                         : urgent.first(/* except= */ urgent.possiblyEndless());
         Function<Primitive, Optional<UrgentWork>> givesWayTo =
                 vm -> isRequested(vm) ? workForRequests : anyWork;
+        // These are the urgent actions, those of failed resources, and all that they wait for.
         Set<PlannedAction> urgentOrAwaited = urgent.withInputs();
         var notAwaited =
                 migrating.stream()
@@ -128,6 +130,8 @@ public final class PostponedMigrations {
     private boolean canWait(Primitive vm) {
         var activity = situation.of(vm);
         var source = situation.of(source(vm));
+        // A VM has a required node if it must be there in this transition to avoid an interruption,
+        // and a route if its migration is under way.
         return !vm.isConnection()
                 && activity.managed()
                 && activity.requiredNode().isEmpty()

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Compares the current parameters of an operation with those it was run with, by the digests in its history entry.
 ///
-/// Digests are calculated once per node and operation. The restart digest covers the parameters whose change needs a restart, and
-/// the secure digest all except secrets. The first entry that is compared determines which parameters these are.
+/// The full digest covers all parameters, the restart digest those whose change needs a restart, and the secure digest all
+/// except secrets. A history entry lists which parameters need a restart, and which are secret. Digests are cached per node
+/// and operation, so the lists of the first entry that is compared also apply to later entries.
 ///
 /// An [Either] holds a digest in two forms, because Pacemaker changed its XML escaping after 2.1.7. Either form matches.
 public final class OperationDigests {
@@ -100,8 +101,10 @@ public final class OperationDigests {
 
     /// Compares the digests in the entry with those of the current parameters.
     ///
-    /// @param rescheduled the operation must be run again although nothing has changed
-    /// @param address     the host of the container, for a bundle's connection without an address of its own
+    /// @param rescheduled the operation must be run again although nothing has changed, for example a monitor whose
+    ///     failure has expired
+    /// @param address the value of the parameter `addr`, if the resource is the remote connection to a bundle's container
+    ///     that has no address of its own. It is then the container's host
     public Comparison compare(
             Primitive resource,
             Node node,

@@ -110,6 +110,7 @@ final class RemedySimulator {
     List<Outcome> changes(List<Remedy> remedies) {
         var withoutRemedies =
                 outcomes.stream().map(RemedySimulator::comparableParts).collect(Collectors.toSet());
+        // An outcome is `healthy` if the resource runs after the plan, with no failure to recover.
         var startedOriginally = originalNames(it -> it.before().isEmpty() && it.healthy());
         Attempt attempt = of(remedies);
         return Stream.concat(
@@ -163,7 +164,8 @@ final class RemedySimulator {
                 .toList();
     }
 
-    /// Plans with the changes applied. A move must also last, so it is planned again without its temporary constraint.
+    /// Plans with the changes applied. A move is requested by a temporary location constraint, and the resource could move
+    /// back once that is removed. So the result of a move is planned again without the constraint.
     private Attempt attempt(List<Change> changes) {
         if (document == null) document = isLarge ? CibPruner.of(input.cib()) : input.cib();
         Schedule schedule = plan(changed(input.with(document), changes));
