@@ -58,6 +58,7 @@ final class MaintenanceResumeCommand extends ClusterCommand {
         var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, cluster.document());
         if (change.noWait.isGiven()) {
+            // This process exits now, so it does not register as the command that drives the run.
             requests.resume(plan, hostWork.runOptions(/* hasCommand= */ false))
                     .ifPresent(MaintenanceRunCommand::fail);
             requests.status().forEach(execution::print);

@@ -14,6 +14,7 @@ import java.util.Map;
 ///
 /// `dangers` are risks in the present state, such as a missing quorum. `trials` are the simulated events: the drain, loss
 /// and return of each host. `findings` are the unexpected interruptions in these trials, grouped by root cause.
+/// The trials leave out the `absent` hosts, which are not in service, and the resources that are already `down`.
 public final class AuditJson {
     private AuditJson() {}
 
@@ -41,6 +42,7 @@ public final class AuditJson {
         return map;
     }
 
+    /// Converts a simulated fix. The event causes `of` interruptions without the fix, and `avoided` fewer with it.
     private static Map<String, Object> tried(AuditFinding.Tried tried) {
         var map = new LinkedHashMap<String, Object>();
         map.put("command", tried.fix().command());

@@ -106,6 +106,7 @@ final class LibvirtTakeover {
                     definition, /* obstacle= */ Optional.empty(), /* changesState= */ false);
         Definition identified = withUuidAndFirmware(domain);
         boolean hasNvram = unsafe.stream().anyMatch(file -> file.role() == HostUse.Role.NVRAM);
+        // The directory is that of --state-directory, else the one in use, else the default.
         Optional<StateCopy> copy =
                 directory
                         .or(() -> former.or(definition::stateCopy).map(StateCopy::directory))
@@ -117,6 +118,8 @@ final class LibvirtTakeover {
             return keepExistingCopy(domain, identified, domain.isRunning() ? copy : former, unsafe);
         Optional<String> obstacle =
                 obstacle(domain, copy, former).map(it -> unsafeMessage(domain, unsafe, it));
+        // `kept` marks the TPM as persistent, and names the state copy. An obstacle rules out a new
+        // copy, so only the former one can be named.
         Definition kept =
                 obstacle.isPresent()
                         ? DomainEditor.keepingState(definition, former)
@@ -311,6 +314,8 @@ final class LibvirtTakeover {
     }
 
     /// Saves the state. Call it before any host has the new definitions.
+    ///
+    /// @param remedy the advice that is printed after an error, as in [#finish]
     void saveState(String remedy) {
         if (needsHook)
             hosts.change(

@@ -20,6 +20,8 @@ final class OptionDiagnostic {
         quorum(cluster, found);
     }
 
+    /// Warns of `ignore`, and advises `freeze` instead of a policy that stops VMs. That advice is only for a cluster of
+    /// more than two hosts that has its quorum; [ClusterStateDiagnostic] reports a quorum that is already lost.
     private static void quorum(DiagnosisContext cluster, Consumer<Finding> found) {
         String quorum =
                 cluster.snapshot()

@@ -32,21 +32,23 @@ public final class JobFinder {
                 : Optional.empty();
     }
 
-    /// @param at when the guests were inspected. Findings that are not repeated renew no fact, so it expires
+    /// Takes the findings of one inspection of the guests. A known job keeps its fact until a renewal is due.
+    ///
+    /// @param at when the guests were inspected. Only an inspection renews facts, so they expire if inspections cease
     /// @return whether the facts have changed
     public boolean update(List<PrecheckResult> findings, Instant at) {
         List<HostFact.Busy> before = facts();
         jobs.values().removeIf(it -> isOlder(it.last, at, LINGER));
         // Each change of the facts aborts the running transition, so all facts are renewed
         // together.
-        boolean isDue = before.stream().anyMatch(it -> isOlder(it.seen(), at, RENEWAL));
+        boolean isRenewalDue = before.stream().anyMatch(it -> isOlder(it.seen(), at, RENEWAL));
         for (PrecheckResult finding : findings)
             job(finding)
                     .ifPresent(job -> {
                         Instant seen =
                                 before.stream()
                                         .filter(it -> it.resource().equals(finding.resource()))
-                                        .filter(it -> !isDue && it.job().equals(job))
+                                        .filter(it -> !isRenewalDue && it.job().equals(job))
                                         .map(HostFact.Busy::seen)
                                         .findFirst()
                                         .orElse(at);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 ///
 /// @param position the host's place in the sequence of the run; 0 for a host outside of it
 /// @param words    the remarks after the state, each `NAME` or `NAME=VALUE`, such as `failed` and `boot=4f9c`
-/// @param ran      the resources that ran on the host when the run began
+/// @param ran      the resources that ran on the host when the run began, and are to be moved back at its end
 record RunHostState(int position, State state, List<String> words, List<String> ran) {
     private static final String ATTRIBUTE = "systole-run";
 
@@ -35,7 +35,8 @@ record RunHostState(int position, State state, List<String> words, List<String> 
                                 Drain.parseRan(text)));
     }
 
-    /// Returns the CIB with this state in the host's attribute.
+    /// Returns the CIB with this state in the host's attribute. A host outside the run has the attribute only to record
+    /// [#ran], so it is removed if that list is empty.
     Element in(Element document, NodeName host) {
         if (position == 0 && ran.isEmpty())
             return CibValues.withoutAttribute(document, host, ATTRIBUTE);

@@ -45,8 +45,9 @@ public final class KeptChanges {
             Function<HistoryEntry, List<Difference>> compare) {
         Node node = history.node();
         List<HistoryEntry> entries = history.sinceStart();
-        // The answer is the newest entry that has tested the changed parameters. It supersedes the
-        // one-time operations before it, which still have the former parameters.
+        // The answer is the newest change monitor, or probe that has found the resource with the
+        // changed parameters. It supersedes the one-time operations before it, which still have
+        // the former parameters.
         int answerIndex = entries.size() - 1;
         while (answerIndex >= 0 && !isAnswer(entries.get(answerIndex))) answerIndex--;
         var found = new ArrayList<Difference>(0);
@@ -64,6 +65,8 @@ public final class KeptChanges {
             return mayKeep(resource)
                     ? List.of(monitorOrReplace(resource, node, /* attempt= */ 1))
                     : found;
+        // No change has been tested since the last start. If that start has replaced the guest, the
+        // failure of the confirmation that led to it is still to be cleared.
         if (answerIndex < 0) {
             if (hasOnlyFailedConfirmation(resource, history))
                 found.add(

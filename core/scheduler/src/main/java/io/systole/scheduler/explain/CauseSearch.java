@@ -274,6 +274,7 @@ final class CauseSearch {
     }
 
     /// Explains a hold on a resource that would have to swap hosts with others for lack of room; empty for any other.
+    /// The round before the hold shows the resource's target, and which resources would have had to leave it but now stay.
     private List<Cause> swapCauses(Hold hold) {
         Primitive resource = hold.resource();
         for (DecidedPlan earlier : decided.without(hold).stream().toList())
@@ -433,21 +434,23 @@ final class CauseSearch {
         }
         var place = assignment.node(primitive);
         List<Cause> required = required(primitive);
-        if (home.equals(place) && !required.isEmpty()) return required;
-        var nodes = new LinkedHashSet<Node>();
+        boolean keepsPlace = home.equals(place);
+        if (keepsPlace && !required.isEmpty()) return required;
+        var rejectedNodes = new LinkedHashSet<Node>();
 
         var found = new ArrayList<Cause>();
-        if (!home.equals(place) || outcome.change().isEmpty())
+        // An unchanged resource may be on an unfit node, too, which it was unable to leave.
+        if (!keepsPlace || outcome.change().isEmpty())
             home.ifPresent(node -> found.addAll(unfit(node)));
-        if (!home.equals(place)) home.ifPresent(nodes::add);
+        if (!keepsPlace) home.ifPresent(rejectedNodes::add);
         else if (outcome.change().isEmpty())
             decided.skippedMove(primitive).ifPresent(it -> found.add(it.asLeaf()));
         // For a running anonymous instance it is enough to explain why it loses its own node.
         if (place.isEmpty() && (home.isEmpty() || primitive.isUnique()))
-            nodes.addAll(nodesToExplain(primitive));
+            rejectedNodes.addAll(nodesToExplain(primitive));
         // The current node comes first, then the nodes with the fewest obstacles. Being unusable
         // counts as one more.
-        nodes.stream()
+        rejectedNodes.stream()
                 .map(node -> Map.entry(node, against(primitive, node)))
                 .sorted(
                         Comparator.comparingInt(it ->

@@ -98,6 +98,7 @@ final class EvacuationBeforeRecovery {
     }
 
     /// Whether the plan leaves a healthy VM on its only node, although nothing ties it there and it could migrate alone.
+    /// The VM must be meant to run (`canBeHeld`), and both its configuration and its history must allow a live migration.
     private boolean staysAndMayLeave(Primitive vm) {
         var activity = situation.of(vm);
         return vm.isMigratable()
@@ -126,8 +127,8 @@ final class EvacuationBeforeRecovery {
                 && constraintIndex.onMove(instance, vm) != OnMove.KEEP;
     }
 
-    /// Finds the most preferred node on which all clones that the VM uses stay healthy, and reserves the VM's capacity
-    /// there.
+    /// Finds the most preferred node that is allowed for the VM, has room for it, and keeps a healthy instance of each
+    /// clone that it uses. Reserves the VM's capacity there.
     private Optional<DirectedMove> reserveTarget(Primitive vm, Node home, Primitive instance) {
         var used = clonesUsed(vm, home);
         for (Node node : assignment.preferredNodes(vm)) {

@@ -36,6 +36,7 @@ final class StateFiles {
     /// Opens the copies. Returns empty if the guest has never had any, for example because it is a new clone of another
     /// guest.
     ///
+    /// @param owners refuses a directory that anybody but root can write to
     /// @throws IOException if they are lost
     private Optional<SavedState> open(OwnerCheck owners) throws IOException {
         Optional<SavedState> saved =
@@ -55,6 +56,7 @@ final class StateFiles {
     /// new.
     private boolean isExpected() throws IOException {
         if (!copy.uuid().isEmpty()) return copy.uuid().equals(uuid);
+        // libvirt's default path contains the UUID, so a file there belongs to this very guest.
         for (StateFile file : files)
             if (file.isTpm()
                     && file.local().toString().contains(uuid)
