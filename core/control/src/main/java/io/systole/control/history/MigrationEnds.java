@@ -55,8 +55,7 @@ final class MigrationEnds {
     /// What each host held before its pending stop. It is saved because the record of the stop overwrites the evidence.
     private final Map<Place, Holds> stopping = new HashMap<>();
 
-    /// Processes the next operation. Without a successful `migrate_from`, a migration counts as arrived once the resource
-    /// is gone from the source and a monitor has found it on the target.
+    /// Processes the next operation: updates the pending stops, the ambiguous ends and the open departures.
     ///
     /// @param held for a stop, what its host held before
     /// @return the migration's arrival, if this operation is the last of the probes that prove the arrival
@@ -70,15 +69,23 @@ final class MigrationEnds {
             ambiguousEnds.add(new Place(resource, operation.target()));
         }
         if (operation.is(Task.MIGRATE_TO)) departures.put(resource, new Departure(operation));
+        // A start or an arrival shows that this host has the resource itself.
         if (operation.is(Task.START) || operation.isArrival()) {
             departures.remove(resource);
             ambiguousEnds.remove(here);
         }
         Departure departure = departures.get(resource);
         if (departure == null) {
+            // With no migration open, a successful stop leaves nothing on this host.
             if (operation.is(Task.STOP) && operation.hasSucceeded()) ambiguousEnds.remove(here);
             return Optional.empty();
         }
+        return inferArrival(operation, departure);
+    }
+
+    /// Updates the open departure, and returns the arrival if the operation proves it. Without a successful `migrate_from`, a
+    /// migration counts as arrived once the resource is gone from the source and a monitor has found it on the target.
+    private Optional<PastOperation> inferArrival(PastOperation operation, Departure departure) {
         boolean isMonitor = operation.is(Task.MONITOR);
         if (isMonitor && operation.isPending()) return Optional.empty();
         if (operation.host().equals(departure.operation.target()))

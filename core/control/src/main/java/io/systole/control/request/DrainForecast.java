@@ -25,7 +25,8 @@ public final class DrainForecast {
     /// end of a migration.
     public static Optional<String> obstacles(ChangePlan plan, List<NodeName> hosts) {
         Snapshot after = plan.after();
-        // Simulate all transitions only if something may stay on its host.
+        // All transitions are simulated only if something may stay on its host: a held resource,
+        // a VM in doubt that needs an operator, or an unmanaged resource.
         boolean mayStay =
                 !plan.impact().stays().isEmpty()
                         || !plan.blockingDoubts().isEmpty()
@@ -80,7 +81,8 @@ public final class DrainForecast {
                                             defects.getFirst().advice()));
                     continue;
                 }
-                // The move back is requested, but is not part of the first transition.
+                // The move back is requested, but is not part of the first transition. It may
+                // become possible only when a clone has set an attribute on the host.
                 if (MigrationRule.isUnderWay(plan.changed(), resource)) {
                     notes.add(
                             "%s comes back live if %s can take it once its clones have started."

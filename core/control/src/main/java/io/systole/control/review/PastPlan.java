@@ -74,8 +74,7 @@ final class PastPlan {
     PastPlan followedBy(
             SavedInput next, Histories itsHistories, Map<String, InterruptionAssessment> downThen) {
         // The inputs whose plans have begun an interruption that still lasts. If this input is
-        // among
-        // them, its plan has been computed, and the plan's other outages are still to come.
+        // among them, its plan has been computed, and its other outages are still to come.
         var openInputs = downThen.values().stream().map(InterruptionAssessment::input).toList();
         var stillToCome = new HashMap<>(unfinished);
         if (pacemakerDecision != null && openInputs.contains(input.name()))
@@ -156,7 +155,8 @@ final class PastPlan {
 
     /// Returns the target of a migration that was cut short, if the plan overlooks that the resource runs there. The target may
     /// still have records of an earlier migration. Pacemaker's rules can mistake these records for the end of the present
-    /// migration, and then start the resource a second time.
+    /// migration, and then start the resource a second time. Such a plan stops the resource on the source, but neither stops it
+    /// on the target nor finishes the migration. The result is empty if the input names `continuity`.
     Optional<NodeName> overlookedTarget(String resource, NodeName source) {
         return histories
                 .staleTarget(resource, source)
@@ -261,8 +261,8 @@ final class PastPlan {
     /// Returns the decision by Pacemaker's rules.
     private Decision pacemakerDecision() {
         if (pacemakerDecision == null) {
-            // The scheduler must be told about masked secrets, which would look like changed
-            // parameters.
+            // Masked secrets would look like changed parameters. The scheduler ignores a
+            // difference in secrets if the input is not marked as live.
             boolean isMasked =
                     input.document()
                             .children("configuration")

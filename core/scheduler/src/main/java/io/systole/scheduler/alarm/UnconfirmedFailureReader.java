@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// Finds an [UnconfirmedFailure] in a node's history of a resource, and decides whether the failed monitor is repeated. An
-/// unconfirmed failure is also called an alarm. A *note* ([MonitorRetry]) counts the alarms and repetitions; the history keeps it
-/// with the result of each repeated monitor.
+/// unconfirmed failure is also called an alarm. A *note* ([MonitorRetry]) counts the alarms, and numbers the repetitions in its
+/// `question`, which is 0 for a monitor that is no repetition. The history keeps the note with the monitor's result.
 ///
 /// | the last failure comes from | consequence |
 /// |---|---|
@@ -110,8 +110,8 @@ public final class UnconfirmedFailureReader {
                 && (role == Role.PROMOTED) == (expectedExitCode == ExitCode.PROMOTED);
     }
 
-    /// Whether the monitor is repeated. A monitor with `interval-origin` or `start-delay` is repeated only if it has raised an
-    /// alarm. A monitor whose failure would reset the host is never repeated.
+    /// Whether the monitor is repeated. A repetition restarts the monitor, so one whose timing is set by `interval-origin` or
+    /// `start-delay` is repeated only if it has raised an alarm. One whose failure would reset the host is never repeated.
     private boolean isRepeated(Interval monitor) {
         var options =
                 OperationOptions.of(inventory, resource, Task.MONITOR, monitor, Optional.of(node));
@@ -155,7 +155,6 @@ public final class UnconfirmedFailureReader {
     /// Handles a failure after which not all monitors have succeeded. Returns empty if the failure counts.
     private Optional<UnconfirmedFailure> beforeRefutation(HistoryEntry failure) {
         MonitorRetry note = MonitorHistory.noteOf(failure).orElse(NO_NOTE);
-        // question() is the number of the retry, and 0 for an ordinary monitor.
         boolean isNew = note.question() == 0;
         boolean shouldRetry =
                 isNew

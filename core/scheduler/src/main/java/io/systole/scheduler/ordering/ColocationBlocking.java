@@ -63,7 +63,8 @@ final class ColocationBlocking {
 
     /// Whether the dependent keeps running although its primary can't be started. Under `continuity` that holds for a migratable
     /// dependent that stays on its node, in two cases: the primary has not been running on that node, or the primary is blocked
-    /// and stays where it is.
+    /// and stays where it is. In both cases the dependent loses nothing that it has now. Its start must then stay runnable,
+    /// because a running resource whose start can't run is stopped.
     private boolean keepsRunningWithout(Resource dependent, Resource primary) {
         return situation.inventory().policy().has(Behavior.KEEP_BESIDE_BLOCKED)
                 && dependent instanceof Primitive primitive

@@ -63,8 +63,8 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
             draft.relate(first, then, flagsWithCleanUp(first, then, flags));
     }
 
-    /// Adjusts the flags of an order between two different resources, if one action is a stop that [Action#cleansUp]: it
-    /// removes a migration's leftover, and interrupts nothing.
+    /// Adjusts the flags of an order between two different resources, if one action is a stop that [Action#cleansUp].
+    /// Each stop of a leftover has [Action#abortsMigration] set, but it cleans up only if it is known to interrupt nothing.
     ///
     /// As `then`, such a stop does not wait for the stops of the resource's dependants. As `first`, it only delays the
     /// later action, such as the stop of the VM's storage.

@@ -71,6 +71,7 @@ final class FailureCounts {
         var failures = Score.ZERO;
         for (var entry : known.counts.entrySet()) {
             if (!pattern.matcher(entry.getKey()).matches()) continue;
+            // A count is a score, such as `3` or `INFINITY`. `health()` is only the parser.
             var value = builder.inventoryBuilder.options().health().parse(entry.getValue());
             if (value.isPresent()) failures = failures.plus(value.get());
         }
@@ -100,8 +101,8 @@ final class FailureCounts {
         return mayExpire && now() > count.lastFailure + timeout ? Count.NONE : count;
     }
 
-    /// Returns the count of unexpired failures, including those of the resources it contains. The sum is not capped at INFINITY
-    /// (a quirk of Pacemaker).
+    /// Returns the count of unexpired failures, including those of the resources that this one launches. As in Pacemaker, a
+    /// part of a bundle counts only its own failures, and the sum is not capped at INFINITY.
     Count withLaunched(Primitive resource, Node node) {
         var own = effective(resource, node, /* judged= */ Optional.empty());
         if (resource.isBundled()) return own;

@@ -107,7 +107,7 @@ final class MigrationReader {
         }
     }
 
-    /// Marks the resource as failed and not migratable, so that it is recovered by a stop and a start.
+    /// Marks the resource as failed in a way that needs a stop, and as not migratable. It is then recovered by a restart.
     private void giveUpMigrating() {
         activity.failToStop();
         activity.migratable = false;
@@ -129,7 +129,8 @@ final class MigrationReader {
         if (mayBeOnTarget) {
             online(target).ifPresent(it -> recorder.add(resource, it, /* failed= */ false));
         } else if (!actedSince(source, departure)) {
-            // The source has not run a stop since, so it still needs one.
+            // The migration says nothing about the target, but the source has not run a stop
+            // since. Listing it in `leftovers` makes the plan stop the resource there.
             activity.leftovers.addFirst(here.node);
         }
     }

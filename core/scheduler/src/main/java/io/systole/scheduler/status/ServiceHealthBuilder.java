@@ -35,8 +35,8 @@ final class ServiceHealthBuilder {
         this.resource = resource;
     }
 
-    /// Reads one host's history. A failed `migration-check` counts only if it is the host's latest one-time operation, because a
-    /// later probe may have replaced the entry of a start.
+    /// Reads one host's history. A start cancels an earlier failed `migration-check`, but a later probe may have replaced the
+    /// entry of that start. So a failed check counts only if it is the host's latest one-time operation.
     void read(NodeName host, List<HistoryEntry> entries, Element document) {
         @Nullable HistoryEntry latest = null;
         for (HistoryEntry entry : entries) {

@@ -76,7 +76,8 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
         };
     }
 
-    /// Returns a key for the target of the change. A step has one remedy for each subject.
+    /// Returns a key that tells the remedies of a step apart; a step keeps the first remedy for each key. For a capacity the key
+    /// is its name, such as `memory`, so that a step does not set one capacity to two amounts.
     Object subject() {
         return change instanceof Change.Capacity it ? it.name() : change;
     }

@@ -60,6 +60,8 @@ final class RemedyFilter {
         // harmless for drains. For any other step the drains are simulated.
         boolean mayWorsenDrains =
                 !step.stream().allMatch(it -> it.returnsHost() || cleansFenceDevice(it));
+        // With `mayHold`, a step that sets `on-drain=stay` may block a drain that would otherwise
+        // leave the resource down.
         if (mayWorsenDrains
                 && present.drains()
                         .worsens(
@@ -98,7 +100,8 @@ final class RemedyFilter {
         return !step.stream().allMatch(Remedy::isRepair) && !cluster.fenced(step).isEmpty();
     }
 
-    /// Returns the hosts that run the resources which the step concerns.
+    /// Returns the hosts that run the resources which the step concerns. Their drains are the most likely to get worse, and are
+    /// simulated first, because the number of simulations is limited.
     private List<NodeName> hostsOf(List<Outcome> result, List<Remedy> step) {
         Explanation plan = present.of(step).schedule().explanation();
         var changed =
