@@ -42,7 +42,10 @@ final class SchedulerDaemon {
 
     private final RequestHandler handler;
     private final DecisionLog decisionLog;
+
+    /// Shows the reasons for holds and the daemon's notices in node attributes. It writes only while the cluster is idle.
     private final PublishedAttributes published;
+
     private final IpcServer server;
 
     /// Each connection has a reader, which joins the parts of a long message.
@@ -183,6 +186,7 @@ final class SchedulerDaemon {
         switch (SchedulerRequest.read(asked.message())) {
             case SchedulerRequest.Reading.Asked(var request) ->
                     answer(asked, request, handler.decide(request));
+            // Systole can't parse the request's CIB, so Pacemaker's own scheduler decides.
             case SchedulerRequest.Reading.Unparsed it ->
                     answer(asked, it.request(), handler.decide(it));
             case SchedulerRequest.Reading.Unrelated _ -> {}

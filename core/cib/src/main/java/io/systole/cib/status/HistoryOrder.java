@@ -97,7 +97,8 @@ public final class HistoryOrder {
     /// Compares two one-time operations on different nodes: negative if a happened before b, 0 if the order is unknown.
     ///
     /// Uses the numbers of the transitions, which don't depend on the hosts' clocks. They are comparable only if the
-    /// transition keys have the same UUID. Otherwise, and within one transition, the times of the last change decide.
+    /// transition keys have the same UUID, which identifies the controller that has run them. Otherwise, and within one
+    /// transition, the times of the last change decide.
     public static int compareAcrossNodes(HistoryEntry a, HistoryEntry b) {
         var keyOfA = keyOf(a);
         var keyOfB = keyOf(b);
@@ -128,7 +129,8 @@ public final class HistoryOrder {
     }
 
     /// Compares two entries of which one is still pending. The pending entry is the later one if both belong to the same
-    /// transition, or if their transition keys have different UUIDs. Otherwise the transition numbers decide, with −1 last.
+    /// transition, or if their transition keys have different UUIDs. Otherwise the transition numbers decide.
+    /// As in Pacemaker, the transition number −1 counts as the latest.
     private static int byTransition(HistoryEntry a, HistoryEntry b) {
         var keyOfA = keyOf(a);
         var keyOfB = keyOf(b);

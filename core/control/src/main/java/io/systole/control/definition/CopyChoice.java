@@ -45,8 +45,8 @@ public sealed interface CopyChoice {
                         .max(
                                 Comparator.comparingLong(
                                         it -> it.copy.version().orElseThrow().number()));
-        // A copy is versioned if the newest one supersedes it. That holds for every copy whose
-        // content Systole has written, including the newest itself. Any other was edited by hand.
+        // `a.supersedes(b)` means that Systole has written both copies, and `a` is not older. With
+        // the newest as `a`, it tells whether Systole has written `b` or it was edited by hand.
         Predicate<Chosen> isVersioned =
                 it -> newest.filter(best -> best.copy.supersedes(it.copy)).isPresent();
         Optional<Chosen> candidate =

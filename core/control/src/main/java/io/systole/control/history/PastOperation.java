@@ -108,6 +108,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
         return entry.isPending();
     }
 
+    /// Returns whether the agent has exited with 0, or a monitor has found a healthy promoted instance (`PROMOTED`).
     public boolean hasSucceeded() {
         return entry.status() == ExecutionStatus.DONE.code()
                 && (entry.succeeded()

@@ -110,9 +110,8 @@ public record MigrateResource(String resource, NodeName target) implements Resou
                                 parts.contains(live.resource()) && live.to().equals(target));
         if (arrivesLive)
             return RefusalReasons.whyNotStaying(plan.after().afterTransition(), resource, target);
-        // The resource does not move. If the request could add no rule because of a pin, the
-        // present
-        // cluster explains why.
+        // The resource does not move. A pinned resource gets no rule, so the request is not even
+        // under way in the changed CIB. The present cluster then explains why.
         if (!MigrationRule.isUnderWay(plan.changed(), resource))
             return Optional.of(
                     WhyText.render(PlacementExplainer.whyNot(plan.before(), resource, target))

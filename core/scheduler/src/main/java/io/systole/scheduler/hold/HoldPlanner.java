@@ -61,8 +61,8 @@ public final class HoldPlanner {
         var review = review(analysis);
         var found = PlanRestrictions.NONE;
         for (HoldPhase phase : PHASES) found = phase.extend(review, found);
-        // Leave out the holds that were released for a shutdown, and the moves away from an
-        // instance that has since got a hold.
+        // Leave out the holds that were released for a shutdown. Also drop the move of a VM that
+        // was to escape the stop of a healthy clone instance, if that instance is now held.
         return EvacuationBeforeRecovery.withoutNeedless(
                 NodeShutdowns.withoutReleased(found.addedTo(review.holds())), situation);
     }

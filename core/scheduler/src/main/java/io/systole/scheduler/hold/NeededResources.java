@@ -100,8 +100,8 @@ final class NeededResources {
         return List.copyOf(newHolds.values());
     }
 
-    /// Holds the clone instance that a migrating resource uses on another node. Applies if the migration's source has no
-    /// instance.
+    /// Holds the last instance of a clone that a migrating resource is ordered after, if the migration's source has no
+    /// instance of its own. [#remainsOn] misses this case: it takes the stop on the source for the resource's end.
     private void holdInstancesElsewhere(Primitive dependant) {
         Node source = situation.currentNode(dependant).orElseThrow();
         for (Need need : needs.of(dependant))

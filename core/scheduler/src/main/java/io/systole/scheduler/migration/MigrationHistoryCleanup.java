@@ -46,14 +46,15 @@ public final class MigrationHistoryCleanup {
             PlanDraft draft, ProbeScope probeScope, Primitive resource) {
         Situation situation = probeScope.situation();
         var activity = situation.of(resource);
-        // The histories are still needed while anything about the resource is open. In the order of
-        // the tests after `managed`: the check of changed parameters, the recording of a failed
-        // service check, an operation, a migration that decides the node, or a backoff.
+        // The histories are still needed while anything about the resource is open.
         boolean isSettled =
                 activity.managed()
+                        // No check of changed parameters is undecided.
                         && activity.change().doubt().isEmpty()
+                        // The meta-attribute for failed service checks is up to date.
                         && !activity.health().isNoteStale()
                         && activity.pending().isEmpty()
+                        // No migration dictates the resource's node, and no target is in backoff.
                         && activity.requiredNode().isEmpty()
                         && activity.migrations().avoided().isEmpty();
         if (!isSettled || resource.isRemoved()) return List.of();

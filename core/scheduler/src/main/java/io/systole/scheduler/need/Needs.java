@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Finds the resources that a resource needs in order to keep running, from mandatory symmetric orderings, mandatory colocations,
-/// and its place in a group. `on-move=keep` removes a need, unless it is a colocation with a clone.
+/// and its place in a group. `on-move=keep` removes a need, unless it is a colocation with a clone: a VM that can do
+/// without its dependencies for a while still needs, for example, the cloned storage on its node.
 ///
 /// Of the mandatory orderings, only the symmetric ones have `Force.MANDATORY`.
 public final class Needs {

@@ -98,6 +98,7 @@ public final class ConfigurationChanges {
             case Difference.Replaced(var resource, var _) ->
                     plan(new Difference.RestartNeeded(resource, Task.START, Interval.ONCE));
             case Difference.ReloadNeeded(var resource, var node) -> reload(resource, node);
+            // A reload would do, but the start is still running. As in Pacemaker, a stop follows.
             case Difference.StopNeeded(var resource, var node) ->
                     draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
             // A recurring operation is started again, although it is running.
@@ -129,7 +130,8 @@ public final class ConfigurationChanges {
                         .isPresent();
     }
 
-    /// Deletes the resource from the node's executor, between its stop and its start.
+    /// Deletes the node's history of the resource, for example after its agent has changed. The deletion comes between the
+    /// stop and the start.
     private void cleanUp(Primitive resource, Node node) {
         var condition = assignment.of(node);
         if (situation.of(resource).failed() || !condition.online() || condition.unclean()) return;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// @param undrained  resources that don't leave a drained node
 /// @param overfilled nodes with more than their capacity
 /// @param misplaced  resources that are placed against a mandatory colocation, or migrate to a host that can't run them
-/// @param conflicts  see [ArrivalConflicts]
+/// @param conflicts  starts and migrations that reach a node before other resources have made way ([ArrivalConflicts])
 /// @param stuck      actions that could never begin
 public record PlanFaults(
         int breaches,

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Decides which moving instances of a clone may start on the new node before they stop on the old one.
+/// Decides which moving instances of a clone may start on the new node before they stop on the old one. This *handover*
+/// is unrelated to the exchange of a host's scheduler.
 ///
 /// Instances of an anonymous clone are interchangeable, so a move means that one instance starts and another stops. Under
 /// `continuity` the start needn't wait for the stop, as long as the clone may have one more instance. So resources that depend on

@@ -67,6 +67,8 @@ final class StatusInterpreter {
     void read() {
         for (Node node : inventoryBuilder.nodes()) assumeUnclean(node);
         for (NodeState state : inventoryBuilder.cib().status().nodes()) readState(state);
+        // Request fencing for each source or target of an uncertain migration that has left the
+        // cluster. This comes first, because the histories of a lost node are read differently.
         for (Resource resource : inventoryBuilder.topLevel())
             resource.forEachPrimitive(it -> migrations.fenceVanishedEnds(it, fencing));
         // A history may show that a connection is up, which makes the history of its node readable
@@ -82,6 +84,7 @@ final class StatusInterpreter {
 
     /// Runs the steps that need all histories. Each may use the results of the steps before it.
     private void concludeFromAllHistories() {
+        // Complete the state of remote and guest nodes, including those whose history was not read.
         for (Node node : inventoryBuilder.nodes()) remoteNodes.settle(node);
         // The host facts depend on which nodes are lost.
         builder.facts.read();
@@ -93,6 +96,7 @@ final class StatusInterpreter {
         histories.confirmFailuresOnUncleanNodes();
         // Leave alone the guest nodes whose VM is in doubt.
         guests.settle();
+        // Note for each VM the hosts that can't run it, and the disk job that delays its migration.
         for (Resource resource : inventoryBuilder.topLevel())
             resource.forEachPrimitive(it -> {
                 builder.of(it).unfit = builder.facts.unfit(it);

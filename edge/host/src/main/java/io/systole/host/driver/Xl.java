@@ -86,6 +86,7 @@ record Xl(HostSystem host) {
     }
 
     /// Returns the counters of the cluster's VMs. Domain-0 and all other guests are summed up as the host's other load.
+    /// A VM has no *resident* memory, because `/proc/meminfo` shows only Domain-0.
     ///
     /// @param resources the cluster's VMs, by domain name
     HypervisorLoad load(Map<String, String> resources) throws IOException {
