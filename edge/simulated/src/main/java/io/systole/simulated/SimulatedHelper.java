@@ -27,7 +27,9 @@ import java.util.function.Predicate;
 
 /// The root helper of one simulated host, with its ssh to the others. It compares running guests with their definitions,
 /// and runs the real [CopyExchange], which keeps the hosts' copies of the definitions current. Its accesses go through
-/// [HostSteps], so that faults can be injected.
+/// [HostSteps], so that faults can be injected: `take` makes one access, which a fault may fail or delay. `run` starts a
+/// subtask, and returns early if a delay puts that to sleep. A fault in a subtask may also switch the host off, so
+/// `checkAlive` follows, which then ends the calling task.
 final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchange.ThisHost {
     /// How long a guest that has ended is remembered.
     private static final Duration REMEMBERED_FOR = Duration.ofSeconds(30);

@@ -62,9 +62,9 @@ final class LocalUser {
     private UserRole roleByVisibleAcls() {
         try {
             Set<String> groups = HostGroups.of(name);
-            // To a user outside the group, Pacemaker's tools answer as if there were no cluster.
-            // The
-            // socket shows that there is one. Without it, a failure of the tools is reported first.
+            // Pacemaker's tools tell a user outside the group haclient that there is no cluster.
+            // If the socket of `systoled` shows that there is one, such a user is refused at once.
+            // Otherwise the cluster may really be down, so a failure of the tools comes first.
             if (!groups.contains(HostGroups.OPERATORS) && Files.exists(LocalServer.USUAL_SOCKET))
                 throw outsider();
             Element visible = tools.configured();

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// The differences between two plans for the same CIB, as shown before a handover of the scheduler. The order of steps is
-/// ignored.
+/// ignored. Actions are compared by *subject*: the resource that they concern or, for a fencing, the host.
 ///
 /// @param differences sorted by subject
 public record PlanComparison(List<PlanDifference> differences) {
@@ -27,6 +27,7 @@ public record PlanComparison(List<PlanDifference> differences) {
         subjects.removeIf(
                 subject -> first.getOrDefault(subject, List.of()).equals(second.get(subject)));
         if (subjects.isEmpty()) return new PlanComparison(List.of());
+        // Only a plan that Systole has made has an explanation.
         var explanation = after.explanation().or(before::explanation);
         Map<String, List<Why>> whys = new TreeMap<>();
         explanation.ifPresent(it -> subjects.forEach(name -> whys.put(name, it.why(name))));
@@ -44,6 +45,7 @@ public record PlanComparison(List<PlanDifference> differences) {
                         .toList());
     }
 
+    /// Returns whether the second plan stops, demotes, moves or fences a subject that the plans treat differently.
     public boolean disturbs() {
         return differences.stream().anyMatch(PlanDifference::disturbs);
     }

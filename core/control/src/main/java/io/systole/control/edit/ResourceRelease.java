@@ -96,8 +96,8 @@ public final class ResourceRelease {
                 .orElse(hasNewer ? newer : older);
     }
 
-    /// Changes an option in the first property set that has it, or else adds the option. A set has the option if
-    /// `TreeEdit.withoutPair` returns another object for it.
+    /// Changes an option in the first property set that has it, or else adds the option. `CibValues.withOption` alone would
+    /// always write to the first set, and leave the administrator's value in another one.
     private static Element withOption(Element document, String name, String value) {
         return CibValues.option(document, name).isEmpty()
                 ? CibValues.withOption(document, name, value)
@@ -107,11 +107,16 @@ public final class ResourceRelease {
                         sets ->
                                 TreeEdit.existingChild(
                                         sets,
-                                        set -> TreeEdit.withoutPair(set, name) != set,
+                                        set -> hasOption(set, name),
                                         set ->
                                                 TreeEdit.existingChild(
                                                         set,
                                                         it -> it.attribute("name", "").equals(name),
                                                         it -> it.with("value", value))));
+    }
+
+    private static boolean hasOption(Element set, String name) {
+        // `withoutPair` returns the same object if there is nothing to remove.
+        return TreeEdit.withoutPair(set, name) != set;
     }
 }

@@ -80,6 +80,8 @@ final class WhatIfPlanner {
         this.whatIf = whatIf;
         this.unclonedPrimitives = before.cib().resources().unclonedPrimitives();
         for (Request request : whatIf.requests()) {
+            // Only a request about a resource is dropped if it has nothing to change. A drain that
+            // is already under way, for example, is still simulated.
             Optional<String> objection =
                     request.objection(before.document())
                             .filter(_ -> request instanceof ResourceRequest);
@@ -218,7 +220,8 @@ final class WhatIfPlanner {
         return failing;
     }
 
-    /// Returns whether a VM whose migration has failed still waits for its next attempt.
+    /// Returns whether a VM whose migration has failed still waits for its next attempt: it has no successful step yet, and
+    /// the failure has not ended the request that moves it.
     private boolean isAnyToRetry() {
         return steps.stream()
                 .filter(PlannedStep::fails)

@@ -66,6 +66,8 @@ public final class HostStateText {
                             .orElseGet(() ->
                                     "%s has left the cluster%s: it is safe to power off."
                                             .formatted(host, reason));
+            // `fencing` returns the successful fencing of a host that is off, but the failed
+            // attempt for a lost one.
             case HostState.Lost() ->
                     host
                             + " is lost: the other hosts can't reach it, or Pacemaker was never started there. "
@@ -143,6 +145,8 @@ public final class HostStateText {
                                     .map(UncertainVm::describe)
                                     .collect(Collectors.joining(" ")));
         List<String> reasons = reasons(blocked);
+        // The host may still become empty by itself, after a migration is retried or a disk job has
+        // ended. That is worth waiting for unless a VM has exhausted its `migration-attempts`.
         if (blocked.awaitsRetry() && blocked.isWorthWaitingFor())
             return "%s is not empty yet: %s. Next attempt at %s."
                     .formatted(host, String.join("; ", reasons), blocked.nextTry().orElseThrow());

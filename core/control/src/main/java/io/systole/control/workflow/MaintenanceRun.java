@@ -309,7 +309,8 @@ public final class MaintenanceRun {
                 : worked(document, host, cluster.now());
     }
 
-    /// Returns the CIB with the next step of the run, if that is due.
+    /// Returns the CIB with the next step of the run, if that is due. Each change of the CIB aborts the running transition,
+    /// so most steps wait until that does no harm to migrations ([ClusterView#allowsChange]).
     static Optional<Element> due(ClusterView view) {
         Element document = view.document();
         // A VM that has newly become unhealthy pauses the run, before any other step.
@@ -352,7 +353,8 @@ public final class MaintenanceRun {
                         paused(cluster.document()), host, it -> it.with(UNACCEPTED, unaccepted));
     }
 
-    /// Moves a host that has become empty to `WORKING`. Its boot id is noted now, because an earlier reboot does not count.
+    /// Moves a host that has become empty to `WORKING`. If the run asks for a reboot, the host's boot id is noted now,
+    /// because an earlier reboot does not count.
     private static Element beginWork(Snapshot cluster, NodeName host) {
         return changingHostState(
                 withState(cluster.document(), host, State.WORKING),

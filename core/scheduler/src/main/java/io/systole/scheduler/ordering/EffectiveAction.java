@@ -117,6 +117,7 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
             boolean runnable = false;
             if (!followsFromInstances(task)) return stored(action);
             for (Resource instance : instances) {
+                // The actions of a cloned group are milestones, which have no node.
                 var known = find(instance, task, ofPrimitives ? node : Optional.empty());
                 if (known.isEmpty()) continue;
                 var effective = compute(known.get(), node);
@@ -126,6 +127,7 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
                 }
                 runnable |= effective.runnable;
             }
+            // The result for one node does not show that the instances elsewhere can't run.
             if (!runnable && node.isEmpty()) action.setRunnable(false);
             return new EffectiveAction(required, runnable, /* migratable= */ false);
         }

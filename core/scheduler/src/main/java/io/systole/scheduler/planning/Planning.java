@@ -64,7 +64,8 @@ public final class Planning {
         assignment = assignment.withLostNodes(demands);
     }
 
-    /// Updates the assignment with the changes that the planning of probes has made.
+    /// Updates the assignment after the probes have been planned. From here on, a clone can't run on the nodes where it
+    /// must not be probed, and the instances of the clones that were considered for probes are sorted by number.
     public void noteProbes(DiscoveryLimits limits) {
         assignment = assignment.withDiscoveryLimits(limits);
     }

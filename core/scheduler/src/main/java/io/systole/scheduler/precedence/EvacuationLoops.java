@@ -13,8 +13,9 @@ import io.systole.scheduler.situation.Situation;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Breaks ordering cycles when a node is evacuated before it is fenced: the live migrations away from the node must not wait for
-/// anything that comes after the fencing. (Orders that rule out a live migration have been applied before.)
+/// Breaks ordering cycles when a node is evacuated before it is fenced. The fencing waits for the live migrations away from
+/// the node, so these must not wait for anything that comes after the fencing. A [Relation] is one such wait of an action
+/// for another. Orders that rule out a live migration have already had their effect, so disabling them does not undo that.
 ///
 /// A migration may wait for other resources to stop and free capacity on its target. That wait is kept if possible, and the
 /// cycle is broken behind it: those stops no longer wait for failed resources on the fenced node, nor a clone's stop for
@@ -54,7 +55,8 @@ public record EvacuationLoops(
         for (Relation relation : migration.before()) {
             if (relation.other().isOfSameResourceAs(migration)) continue;
             if (keepsMigrationOrders && relation.other().task().isMigration()) continue;
-            if (!inputs.leadsTo(fence, relation, migration)) continue;
+            boolean waitsForFencing = inputs.leadsTo(fence, relation, migration);
+            if (!waitsForFencing) continue;
             boolean waitsForCapacity = relation.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET);
             if (waitsForCapacity) dontWaitForFailed(relation.other(), fence, new HashSet<>());
             // A wait for capacity is given up only if the cycle is still there.

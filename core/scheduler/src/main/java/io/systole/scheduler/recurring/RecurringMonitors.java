@@ -162,6 +162,8 @@ public final class RecurringMonitors {
                     side(resource, Task.DEMOTE), side(monitor), OrderFlag.PLAIN, OrderFlag.GATE);
     }
 
+    /// Returns the operation's action on the node, if the draft has one. An earlier stage has added an optional action for
+    /// each operation that is active, and has marked it as *rescheduled* if it must be started again nevertheless.
     private Optional<Action> existingAction(
             Primitive resource, OperationDefinition operation, Node node) {
         var known = draft.actionsOn(resource, operation.task(), operation.interval(), node);
