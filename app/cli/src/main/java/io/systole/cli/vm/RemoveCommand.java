@@ -59,16 +59,15 @@ final class RemoveCommand extends ClusterCommand {
                 new RequestExecution.Steps() {
                     @Override
                     public void afterChange() throws InterruptedException {
-                        // With --stop, the request has only stopped the VM, so it is removed here.
-                        // The change is repeated if the cluster refuses it. The request has an
-                        // objection once the VM is no longer configured.
-                        for (int attempt = 1;
-                                request.objection(cluster.document()).isEmpty();
-                                attempt++) {
+                        // With --stop, the request has only told the cluster to stop the VM. Wait
+                        // for the stop, and then take the VM out of the configuration. A refused
+                        // change is repeated; `eraser.change` throws after the last attempt.
+                        for (int attempt = 1; isStillConfigured(request, cluster); attempt++) {
                             awaitStop(execution, request, cluster);
                             Element document = cluster.document();
                             eraser.change(document, ResourceRelease.begin(document, name), attempt);
                         }
+                        // The second step erases the history.
                         eraser.endRelease();
                         // With --no-wait nothing follows the progress, so report the end here.
                         if (change.noWait.isGiven()
@@ -79,6 +78,12 @@ final class RemoveCommand extends ClusterCommand {
                 });
     }
 
+    /// Whether the VM is in the configuration. Its absence is the only objection that the request can have.
+    private static boolean isStillConfigured(RemoveVm request, OperatedCluster cluster) {
+        return request.objection(cluster.document()).isEmpty();
+    }
+
+    /// Waits until the VM has stopped. While the VM is configured, the request's progress is that of the stop.
     private void awaitStop(RequestExecution execution, RemoveVm request, OperatedCluster cluster)
             throws InterruptedException {
         Progress progress =

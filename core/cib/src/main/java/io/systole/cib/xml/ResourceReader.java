@@ -19,6 +19,8 @@ import java.util.Optional;
 
 /// Converts the resources of a CIB from elements to records, and merges in their templates. Leaves out resources that can't be
 /// understood, groups without members and clones without a child.
+///
+/// The rules for merging a template mirror Pacemaker's.
 final class ResourceReader {
     /// The settings that resources inherit from a template.
     private record Template(
@@ -152,8 +154,8 @@ final class ResourceReader {
         return List.copyOf(operations);
     }
 
-    /// Identifies the operation of a template that is overridden. The interval does not matter, and the unpromoted role
-    /// counts as `started`.
+    /// Identifies the operation of a template that is overridden. As in Pacemaker, the unpromoted role counts as `started`,
+    /// and the interval does not matter: a resource's monitor every 10 s replaces the template's monitor every 5 s.
     private record NameAndRole(TaskName name, String role) {
         static NameAndRole of(OperationDefinition operation) {
             String role = operation.attribute("role", "started").toLowerCase(Locale.ROOT);

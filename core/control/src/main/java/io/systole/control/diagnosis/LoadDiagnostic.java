@@ -36,19 +36,20 @@ final class LoadDiagnostic {
                                 NextStep.Known.BALANCE_PLAN.with()));
     }
 
-    /// Returns the hosts that already have a finding about a missing or outdated load report.
+    /// Returns the hosts whose load report is missing or outdated. That is reported already, so the caller can leave out
+    /// what follows from it, such as missed prechecks.
     static List<NodeName> silentHosts(DiagnosisContext cluster) {
         var hosts = new ArrayList<>(withoutReport(cluster));
-        // A failure that no daemon has reported itself was derived by `status` from an outdated
-        // report.
+        // The status has the failures from the hosts' reports, and adds one for each host whose load
+        // report is outdated for no known cause. Only the added ones count here.
         for (TaskFailure failure : cluster.status().failures())
             if (!cluster.snapshot().reports().failures().contains(failure))
                 failure.host().ifPresent(hosts::add);
         return hosts;
     }
 
-    /// Returns the hosts without a load report. If no host has a report, the cluster is saved or simulated, and the list is
-    /// empty.
+    /// Returns the hosts without a load report. Hosts with a failure are left out, because the status shows them already.
+    /// If no host has a report, the cluster is saved or simulated, and the list is empty.
     private static List<NodeName> withoutReport(DiagnosisContext cluster) {
         var reports = cluster.snapshot().hostReports(LoadReport.TYPE);
         if (reports.stream().allMatch(it -> it.latest().isEmpty())) return List.of();

@@ -54,7 +54,8 @@ public final class WaitingText {
                         .collect(Collectors.joining("; "));
         if (operations.isEmpty() && !services.isEmpty())
             return Optional.of("Waiting for " + services + ".");
-        // The probes for a migration that may still be copying are not worth reporting.
+        // While a migration may still be copying, the plan has probes to find the VM. No operation
+        // is pending between them, and the general message below would suggest a problem.
         if (operations.isEmpty()
                 && observed.primitives().stream()
                         .anyMatch(it -> it.doubt().filter(UncertainVm::endsByItself).isPresent()))

@@ -19,8 +19,8 @@ public sealed interface LeftoverRemoval {
     /// No host has confirmed that it has the guest. The copy may be all that is left of the guest.
     record Unanswered() implements LeftoverRemoval {}
 
-    /// The guest is not running, so the copy may be needed. Besides, the copy makes the next migration attempt fail, and `xl`
-    /// resumes a suspended guest after such a failure.
+    /// The guest is not running, so the copy may be needed. Keeping the copy also helps to wake a suspended guest:
+    /// the next migration attempt fails because the copy exists, and `xl` then resumes the guest.
     record GuestStandsStill(NodeName on) implements LeftoverRemoval {}
 
     /// Destroying the copy might release the disks of the guest.

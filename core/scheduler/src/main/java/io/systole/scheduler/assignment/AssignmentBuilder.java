@@ -280,7 +280,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         assigned.set(resource.index());
     }
 
-    /// Unlike {@link #unplace}, keeps the resource's node.
+    /// Marks the resource's placement as undecided again. Unlike [#unplace], this keeps its node and ignores its children.
     void markUnassigned(Resource resource) {
         assigned.clear(resource.index());
     }
@@ -348,8 +348,8 @@ final class AssignmentBuilder implements PromotionBuilder {
         place(resource, node, scores(resource).of(node));
     }
 
-    /// Places the resource regardless of its scores, because it has to stay on this node. The node's own score stands in
-    /// for the resource's.
+    /// Places the resource regardless of its scores, because it has to stay on this node. Its [#scoreWhenPlaced] is then
+    /// the score that the node has regardless of any resource (`recordScore`), which is negative if it can't run anything.
     void leaveOn(Node node, Primitive resource) {
         place(resource, node, loads.of(node).recordScore());
     }

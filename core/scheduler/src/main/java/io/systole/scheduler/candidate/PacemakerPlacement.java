@@ -153,7 +153,9 @@ public final class PacemakerPlacement {
         Holds all =
                 withDirectedMoves(running, nodes.keySet().stream(), purpose)
                         .with(/* more= */ List.of(), bansForUnplaced(purpose));
-        // A drain is no emergency, so the smallest set keeps the holds on nodes on standby.
+        // The sets start from the holds of the first plan, without those that `best` has added. Only
+        // the smallest set takes over the holds of `best` on nodes on standby: a drain is no
+        // emergency, so those resources may stay.
         var drainHolds =
                 best.assignment().holds().inPlace().stream()
                         .filter(it -> situation.of(it.node()).standby())

@@ -24,7 +24,8 @@ public final class ColocationPartners {
     public interface Progress {
         boolean isManaged(Resource resource);
 
-        /// Whether placement has come so far that a promotable bundle's colocations apply to this resource inside the bundle.
+        /// Whether a promotable bundle's colocations apply to this resource inside the bundle yet. They apply to the inner
+        /// clone once its roles are being chosen, and to an instance once it is placed.
         boolean representsBundle(Resource inside);
 
         /// The progress after all resources have been placed.

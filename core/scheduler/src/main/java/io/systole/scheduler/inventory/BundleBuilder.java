@@ -53,7 +53,8 @@ final class BundleBuilder {
                                         /* promotable= */ false),
                                 layout.perHost()));
         new Expansion(bundle, layout).expand();
-        // The bundle's own guest nodes count as existing when the bundle was created.
+        // Some of Pacemaker's rules ignore the nodes that were created after a resource. The count
+        // is taken again here, so that it includes the bundle's own guest nodes.
         bundle.setNodesAtCreation(inventoryBuilder.nodes().size());
         return Optional.of(bundle);
     }
@@ -158,7 +159,8 @@ final class BundleBuilder {
                                                     name,
                                                     Node.Kind.REMOTE,
                                                     Score.MINUS_INFINITY));
-            // Initial scores depend on whether a resource was created before or after this.
+            // As in Pacemaker, a resource's initial score for this node depends on which of the two
+            // was created first. So the node records the index of the next resource.
             node.markAsBundleNode(inventoryBuilder.resources().nextIndex());
             return node;
         }

@@ -20,7 +20,8 @@ public final class ChangeMonitor {
     /// The meta-attribute that marks each step of a resource that has not been started since its parameters changed.
     public static final String KEPT = "change-kept";
 
-    /// The attempt number of a monitor that only passes the new parameters to the host. Its result decides nothing.
+    /// The attempt number of a monitor that only makes the host's controller remember the current parameters for a later
+    /// stop. After a migration or a clean-up the controller may have outdated ones, or none. The result decides nothing.
     public static final int REMINDER = 0;
 
     private ChangeMonitor() {}
@@ -36,7 +37,7 @@ public final class ChangeMonitor {
 
     /// Returns the attempt number of a change monitor's entry; [#REMINDER] for any other entry.
     public static int attemptOf(HistoryEntry entry) {
-        return entry.note() instanceof Note.ChangeCheck(int question) ? question : REMINDER;
+        return entry.note() instanceof Note.ChangeCheck(int attempt) ? attempt : REMINDER;
     }
 
     /// Whether the entry is the result of a change monitor, which is recorded like a probe.
@@ -84,8 +85,8 @@ public final class ChangeMonitor {
                 && NodeReport.ofExitCode(last) != ProbeAnswer.RUNS;
     }
 
-    /// Whether a probe after a migration may have missed the resource: the probe found nothing, but used changed parameters that
-    /// may name another guest.
+    /// Whether a probe after a migration may have missed the resource: the probe was expected to find it and did not, but
+    /// used changed parameters that may name another guest.
     ///
     /// @param entries of one node, oldest first
     public static boolean mayHaveMissed(List<HistoryEntry> entries) {

@@ -40,6 +40,7 @@ record SelfWaitingActions(
             boolean leavesLive = leavesLiveFirst(relation);
             boolean mayBeDropped = isProbe || relation.has(OrderFlag.YIELDS);
             if (!mayBeDropped && !leavesLive) continue;
+            // An order for which `then` does not have to wait can't be part of a cycle.
             if (!inputs.accepts(relation, then)) continue;
             if (mayBeDropped && inputs.waitsFor(first, then, _ -> true)) relation.disable();
             else if (leavesLive && inputs.waitsFor(first, then, SelfWaitingActions::isCertain))
@@ -52,6 +53,7 @@ record SelfWaitingActions(
         return relation.has(OrderFlag.LEAVES_FIRST) && relation.other().isMigratable();
     }
 
+    /// Turns a live migration into a stop and a start, and updates the actions that are ordered after the stop.
     private void forbidLiveMove(Action stop, Action because) {
         stop.setMigratable(false);
         stop.suggestReason(ActionReason.Effect.NOT_LIVE, because);

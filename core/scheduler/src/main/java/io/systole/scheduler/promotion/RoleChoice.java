@@ -51,8 +51,8 @@ public final class RoleChoice {
     private final ColocationPartners partners;
 
     /// The priority by which each instance is ranked. An instance with a negative one is not promoted. [#prioritize] copies
-    /// it from the sum that the builder keeps ([#priority]), and [#sort] replaces it by the [#finalPriority].
-    private final Map<Resource, Score> priorities = new HashMap<>();
+    /// it from the [#summedPriority], and [#sort] replaces it by the [#finalPriority].
+    private final Map<Resource, Score> rankingPriorities = new HashMap<>();
 
     private RoleChoice(
             Clone clone,
@@ -119,10 +119,10 @@ public final class RoleChoice {
         Role next = builder.nextRole(instance);
         switch (next) {
             case UNKNOWN, STARTED ->
-                    setPriority(
+                    setSummedPriority(
                             instance,
                             helpers.scores().of(instance, location.get()).orElse(new Score(-1)));
-            case UNPROMOTED, STOPPED -> setPriority(instance, Score.MINUS_INFINITY);
+            case UNPROMOTED, STOPPED -> setSummedPriority(instance, Score.MINUS_INFINITY);
             case PROMOTED -> {}
         }
         for (Location constraint : constraints.locations(instance))
@@ -131,7 +131,7 @@ public final class RoleChoice {
             addLocationScore(instance, constraint, location.get());
         for (Colocation colocation : partners.thisWith(instance))
             applyColocation(instance, colocation, helpers.colocationScores());
-        priorities.put(instance, next == Role.PROMOTED ? Score.INFINITY : priority(instance));
+        rankingPriorities.put(instance, next == Role.PROMOTED ? Score.INFINITY : summedPriority(instance));
     }
 
     /// Returns the bundle's locations in reverse order, then the clone's own. The order is Pacemaker's.
@@ -147,7 +147,7 @@ public final class RoleChoice {
         if (location.role() != Role.PROMOTED) return;
         for (Location.NodeScore nodeScore : location.nodeScores()) {
             if (nodeScore.node() != node) continue;
-            setPriority(instance, priority(instance).plus(nodeScore.score()));
+            setSummedPriority(instance, summedPriority(instance).plus(nodeScore.score()));
             return;
         }
     }
@@ -172,7 +172,7 @@ public final class RoleChoice {
                                         member,
                                         colocationScores.applyAsPrimitive(colocation, member)));
         }
-        if (total.points() != 0) setPriority(group, priority(group).plus(total));
+        if (total.points() != 0) setSummedPriority(group, summedPriority(group).plus(total));
     }
 
     /// Records the effect of a colocation on a primitive, and returns what it adds to the priority for promotion.
@@ -183,11 +183,13 @@ public final class RoleChoice {
         return Score.of(effect.gained());
     }
 
-    private Score priority(Resource resource) {
+    /// Returns the sum of the promotion score, locations and colocations so far. The builder keeps it in the place of the
+    /// resource's ordinary priority.
+    private Score summedPriority(Resource resource) {
         return Score.of(builder.priority(resource));
     }
 
-    private void setPriority(Resource resource, Score priority) {
+    private void setSummedPriority(Resource resource, Score priority) {
         builder.changePriority(resource, priority.points());
     }
 
@@ -197,7 +199,7 @@ public final class RoleChoice {
         NodeScores scores = builder.scores(clone);
         for (Resource instance : builder.children(clone)) {
             var location = builder.location(instance);
-            Score priority = promotionPriority(instance);
+            Score priority = rankingPriority(instance);
             if (location.isPresent() && !priority.isNegative() && scores.has(location.get()))
                 scores.add(location.get(), priority, Cause.PROMOTION, instance.id());
         }
@@ -222,9 +224,9 @@ public final class RoleChoice {
     /// ahead.
     private void sort(Helpers helpers) {
         for (Resource instance : builder.children(clone))
-            priorities.put(instance, finalPriority(instance));
+            rankingPriorities.put(instance, finalPriority(instance));
         Comparator<Resource> order =
-                Comparator.comparing(this::promotionPriority)
+                Comparator.comparing(this::rankingPriority)
                         .thenComparing(builder::currentRole)
                         .reversed()
                         .thenComparing(helpers.placementOrder());
@@ -248,7 +250,7 @@ public final class RoleChoice {
         return clone.copies().promotedMax() == 1
                 && builder.currentRole(instance) == Role.PROMOTED
                 && builder.currentRole(rival) != Role.PROMOTED
-                && !promotionPriority(instance).isNegative()
+                && !rankingPriority(instance).isNegative()
                 && isPromotable(instance)
                 && isPromotable(rival)
                 && byAgent.apply(rival).compareTo(byAgent.apply(instance)) <= 0
@@ -260,8 +262,8 @@ public final class RoleChoice {
         for (Node node : scores.nodes()) scores.ban(node, Cause.TICKET, "");
     }
 
-    private Score promotionPriority(Resource instance) {
-        return priorities.getOrDefault(instance, Score.ZERO);
+    private Score rankingPriority(Resource instance) {
+        return rankingPriorities.getOrDefault(instance, Score.ZERO);
     }
 
     /// Returns the clone's score for the instance's node, unless the priority is negative. A promoted instance that is
@@ -273,7 +275,7 @@ public final class RoleChoice {
             return Score.INFINITY;
         var location = builder.location(instance);
         if (location.isEmpty()) return Score.MINUS_INFINITY;
-        Score priority = promotionPriority(instance);
+        Score priority = rankingPriority(instance);
         if (priority.isNegative()) return priority;
         return builder.scores(clone).get(location.get()).orElse(Score.ZERO);
     }
@@ -284,7 +286,7 @@ public final class RoleChoice {
         int promoted = 0;
         for (Resource instance : builder.children(clone)) {
             var location = builder.location(instance);
-            Score priority = promotionPriority(instance);
+            Score priority = rankingPriority(instance);
             builder.note(new ScoreLine.Promotion(instance, location, priority));
             boolean mayBeMore =
                     promoted < clone.copies().promotedMax() || !builder.isManaged(clone);
@@ -311,7 +313,7 @@ public final class RoleChoice {
         if (builder.keepsRole(resource)) return builder.nextRole(resource) == Role.PROMOTED;
         if (!builder.isManaged(resource))
             return builder.currentRole(resource) == Role.PROMOTED && scores.has(node);
-        return !priority(resource).isNegative()
+        return !summedPriority(resource).isNegative()
                 && builder.isUsable(node)
                 && (!node.isGuest() || node.launcher().flatMap(builder::node).isPresent())
                 && scores.has(node)
