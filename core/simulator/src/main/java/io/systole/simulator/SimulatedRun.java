@@ -109,6 +109,7 @@ final class SimulatedRun {
         log("Fencing " + node + " (" + action + ")");
         // Unfencing takes no node down.
         if (action.equals("on")) return;
+        // This call creates the node's status record with the step's node id, if there is none.
         document.node(node, step.target().map(Step.Target::id));
         document.setOnline(node, false);
     }
@@ -154,6 +155,8 @@ final class SimulatedRun {
         // The monitor after a migration gets a history entry of its own.
         if (step.meta("migration_check").isPresent())
             recorded = recorded.inEntry("migration-check");
+        // The history may exist under either name. A note is stored in the millions of the step's
+        // number.
         node.record(
                 List.of(historyName, resource.id()),
                 recorded,

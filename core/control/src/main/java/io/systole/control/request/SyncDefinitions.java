@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The request of `systole edit --sync`. It records in the CIB that VM definitions are copied to the hosts whose copies are
-/// missing or different.
+/// missing or different. The command itself copies the files, right after it has changed the CIB, so [#progress] has
+/// nothing to wait for.
 ///
 /// @param resources the VMs whose copies differ
 /// @param storage   for each VM, the resources that provide the storage for the copy of its TPM state and UEFI variables

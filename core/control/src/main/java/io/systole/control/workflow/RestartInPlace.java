@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Keeps resources on their hosts during a [Restart]. A stopped resource has no stickiness, and so could start anywhere.
+/// Keeps resources on their hosts during a [Restart], which sets `target-role=Stopped` and removes it once the resource is
+/// down. A stopped resource has no stickiness, and so could start anywhere.
 ///
 /// Each resource that the restart stops gets a location rule that expires. [PendingChanges] removes the rules when all these
 /// resources have started, on any host.
@@ -59,7 +60,8 @@ public final class RestartInPlace {
     }
 
     /// Whether a command should still wait for the location rules of this restart. Returns false once the rules are gone, and
-    /// also if the restart is over and only other work delays their removal.
+    /// also if the restart is over but the rules can't be removed yet, because a change of the CIB would disturb other
+    /// running operations (`allowsChange`).
     public static boolean isUnderWay(ClusterView view, String resource) {
         return !rules(view.document(), resource::equals).isEmpty()
                 && (view.allowsChange() || !isOver(view, resource));
@@ -83,7 +85,8 @@ public final class RestartInPlace {
                 .map(resource -> without(view.document(), resource::equals));
     }
 
-    /// Whether the stop has been lifted, and each kept resource has a rule that has expired, or nothing more to do.
+    /// Whether the restart no longer keeps the resource stopped, and each of its location rules has expired or belongs to a
+    /// resource that is settled.
     private static boolean isOver(ClusterView view, String resource) {
         return !Restart.isStopping(view.document(), resource)
                 && rules(view.document(), resource::equals).stream()

@@ -30,10 +30,11 @@ final class RemoteRoutes {
         Optional<Node> later = assignment.node(connection);
         if (now.isEmpty()) return later;
         if (later.isEmpty() || now.equals(later)) return now;
-        // A connection whose migration is half done is already on its new node.
-        boolean resumes =
+        // A connection whose migration is half done is already on its new node. As in Pacemaker,
+        // that applies only to remote nodes, not to guest nodes, whose connections have a launcher.
+        boolean hasMoved =
                 connection.launcher().isEmpty() && situation.of(connection).halfDone().isPresent();
-        return precedesMoveOfConnection(taskOf(action)) && !resumes ? now : later;
+        return precedesMoveOfConnection(taskOf(action)) && !hasMoved ? now : later;
     }
 
     /// Returns the host of the action's guest node: its present host for a stop or demotion, and its assigned host for a

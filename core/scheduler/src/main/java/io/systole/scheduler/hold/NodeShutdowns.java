@@ -28,8 +28,9 @@ record NodeShutdowns(Situation situation) {
     /// would stay on a node that shuts down, although there is nothing to wait for. Two VMs that would have to swap places are an
     /// example.
     ///
-    /// With the first set the stuck resources are stopped, and a later transition starts them wherever possible. With the second
-    /// set they may move at once.
+    /// The first set bans the stuck resources from all nodes, so they stop, and a later transition starts them wherever
+    /// possible. The second bans them only from the nodes that shut down, so they may move at once. The caller plans with
+    /// both sets, and prefers the cheaper plan.
     List<Holds> releaseStuck(Holds holds, ImpactAnalysis analysis) {
         var stuck = new ArrayList<Primitive>();
         // Computed only when it is needed, because usually no node shuts down.
@@ -91,8 +92,9 @@ record NodeShutdowns(Situation situation) {
     }
 
     /// Whether unfinished work may yet let the node's resources migrate live. The work of resources on this node always
-    /// counts. That of others does not count in two lasting states: the resource has used up its migration attempts
-    /// (`GivenUp`), or its agent can't see its guest (*out of sight*), which only an operator can resolve.
+    /// counts. Work elsewhere counts because its end may change where they can go, except in two lasting states: the
+    /// resource has used up its migration attempts (`GivenUp`), or its agent can't see its guest (*out of sight*), which
+    /// only an operator can resolve.
     private boolean isWorthWaitingFor(Node node) {
         for (Resource resource : situation.inventory().all()) {
             if (!(resource instanceof Primitive) || !hasUnfinishedWork(resource)) continue;

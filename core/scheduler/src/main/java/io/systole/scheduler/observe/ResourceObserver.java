@@ -31,7 +31,8 @@ final class ResourceObserver {
     private final Situation situation;
     private final Pending pending;
 
-    /// The probes that have found the agent or its configuration missing.
+    /// The probes that have found the agent or its configuration missing. The situation lists them among the failed
+    /// operations, even where they only mean that the resource is stopped on that node.
     private final List<FailedOperation> notInstalled;
 
     ResourceObserver(Situation situation, Pending pending) {
@@ -43,7 +44,7 @@ final class ResourceObserver {
                         .toList();
     }
 
-    /// Returns the status of a top-level resource; empty for removed resources that don't run, and for internal ones.
+    /// Returns the status of a top-level resource; empty for an internal one, and for a removed one unless all of it runs.
     Optional<ResourceStatus> observeTopLevel(Resource resource) {
         if (resource.isRemoved() && !RunningState.of(situation, resource).isFull())
             return Optional.empty();
@@ -187,7 +188,8 @@ final class ResourceObserver {
         return single(shown, name, situation.currentNode(replica.container()));
     }
 
-    /// Returns why the resource can't run there, according to a probe that did not count as a failure.
+    /// Returns the result of a probe in [#notInstalled] as text, to show why the resource is stopped. If `node` is empty, a
+    /// probe on any node counts.
     Optional<String> missing(Resource resource, Optional<Node> node) {
         for (FailedOperation failed : notInstalled) {
             boolean there =

@@ -133,6 +133,7 @@ final class GroupOrders {
         }
         if (!situation.of(member).isActive() || situation.of(previous).isActive()) return;
         lifecycle.order(member, STOP, previous, START, OrderFlag.PULLS_FIRST, OrderFlag.GATE);
+        // The previous member has nothing to stop, so the chain of stops skips to one that runs.
         if (lastActive != null) lifecycle.order(member, STOP, lastActive, STOP, OrderFlag.PLAIN);
     }
 }

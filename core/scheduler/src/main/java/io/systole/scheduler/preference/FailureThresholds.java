@@ -13,7 +13,8 @@ import java.util.Set;
 /// Applies two kinds of bans to the initial scores:
 ///
 /// - A resource is banned from a node where its fail count has reached `migration-threshold`.
-/// - A resource with `resource-discovery=exclusive` is banned from the nodes that no such location names.
+/// - A resource is *exclusive* if one of its location constraints has `resource-discovery=exclusive`. It is then banned
+///   from each node that none of these constraints names.
 ///
 /// Both are applied node by node, in Pacemaker's sequence.
 final class FailureThresholds {
@@ -32,9 +33,9 @@ final class FailureThresholds {
     static void applyWithExclusiveDiscovery(ScoreTableBuilder builder) {
         var thresholds = new FailureThresholds(builder);
         for (Node node : builder.inventory().nodes()) {
-            boolean failures = builder.situation().hasFailCounts(node);
+            boolean hasFailCounts = builder.situation().hasFailCounts(node);
             for (Resource resource : builder.inventory().topLevel()) {
-                if (failures)
+                if (hasFailCounts)
                     resource.forEachPrimitive(
                             primitive -> thresholds.banIfThresholdReached(primitive, node));
                 if (builder.isExclusive(resource)) banUnlessNamed(resource, node, builder);
@@ -42,7 +43,8 @@ final class FailureThresholds {
         }
     }
 
-    /// The failures of an anonymous instance ban its whole clone, because the instances are interchangeable.
+    /// Bans the primitive from the node. The failures of an anonymous instance ban its whole clone (`uniqueOwner`) with all
+    /// instances, because these are interchangeable.
     private void banIfThresholdReached(Primitive primitive, Node node) {
         if (!isReached(primitive, node)) return;
         builder.addDeep(
@@ -62,6 +64,7 @@ final class FailureThresholds {
         return failures > 0 && failures >= threshold;
     }
 
+    /// Applies the second ban to the resource, and to those children that are exclusive or have an exclusive top resource.
     private static void banUnlessNamed(Resource resource, Node node, ScoreTableBuilder builder) {
         for (Resource child : resource.children())
             if (builder.isExclusive(child) || builder.isExclusive(child.top()))

@@ -44,7 +44,8 @@ public final class PostponedRecoveries {
                                 && !situation.of(it).failed()
                                 && situation.of(it).halfDone().isEmpty());
         var postponed = new LinkedHashSet<PlannedAction>();
-        // The first two cases: `resumed` means that the dependant's `migrate_to` is already done.
+        // The first two cases. A move is `resumed` if it is half done: `migrate_to` has ended, and
+        // `migrate_from` is still due. The migration is found by its stop on the source.
         for (PlannedAction sourceStop : plan.chosen())
             if (sourceStop.is(Task.STOP)
                     && sourceStop.resource().orElse(null) instanceof Primitive dependant
@@ -101,6 +102,7 @@ public final class PostponedRecoveries {
                         .anyMatch(need -> action.resource().filter(need::includes).isPresent());
     }
 
+    /// Whether the action is a real stop or demotion. A stop that `cleansUp` only removes a migration's leftover.
     private static boolean takesDown(PlannedAction action) {
         return (action.is(Task.STOP) || action.is(Task.DEMOTE))
                 && !action.isPseudo()
