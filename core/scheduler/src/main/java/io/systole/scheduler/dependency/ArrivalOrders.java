@@ -66,11 +66,9 @@ record ArrivalOrders(
                     comesUp,
                     dependant,
                     dispensable ? OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS) : flags);
-            // A dependant that does not migrate may keep running without a mandatory dependency
-            // that
-            // is no clone, but may not start without it. With ONE_WAY its start can't run unless
-            // the
-            // server's can.
+            // The optional order above lets the dependant keep running without the server, but
+            // would also let it start without. ONE_WAY forbids that start if the ordering is
+            // mandatory, the supplier is no clone, and the dependant does not migrate.
             if (dispensable
                     && flags.has(OrderFlag.GATE)
                     && !(supplier.resource() instanceof Clone)
@@ -124,8 +122,8 @@ record ArrivalOrders(
                         OrderFlag.YIELDS);
     }
 
-    /// Whether the dependant may keep running regardless of this instance, so that the order against the instance is only
-    /// optional. There are three cases:
+    /// Whether the dependant may keep running regardless of this instance, so that the order between the two is only
+    /// optional. The dependant must be healthy and, if the supplier is a clone, stay on its node. There are three cases:
     ///
     /// - The dependant is a VM that already runs without the instance. If the instance boots, [RestartsAfterBoot] restarts
     ///   the VM.
@@ -135,7 +133,8 @@ record ArrivalOrders(
         if (!canKeepRunning(user)) return false;
         boolean ofClone = supplier.resource() instanceof Clone;
         if (ofClone && !situation.of(user).active().contains(to)) return false;
-        if (user.isMigratable() && !serving.isUp(server, supplier.task())) return true;
+        boolean isVmWithoutServer = user.isMigratable() && !serving.isUp(server, supplier.task());
+        if (isVmWithoutServer) return true;
         if (!situation.of(server).managed()
                 && serving.isUp(server, supplier.task())
                 && canKeepRunning(server)) return true;

@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Adds the orders for a dependant that needs only a minimum of instances (`clone-min`, `require-all=false`). This is one of the
-/// rules of [DependencyOrders]. An [Event] is a task of a resource, such as its start.
+/// rules of [DependencyOrders]. An [Event] is a task of a resource, such as its start. The `firsts` of an ordering are the
+/// events of the instances (`server`), and its `thens` are those of the dependants (`user`).
 ///
 /// Example: a running `web` needs one instance of `disk`, and the instance on xen3 stays up. By the constraint (left),
 /// web would wait for any one new instance. With these orders (right), it waits only for the instance on its target.
@@ -68,8 +69,8 @@ final class MinimumOrders {
         boolean needsRollingRestart = false;
         for (Event then : ordering.thens()) {
             for (Event dependant : orders.dependants(then)) {
-                // A running dependant needs no new instance if the ordering is optional, or if it
-                // does not depend on the whole clone; see servedBy().
+                // A running dependant needs no new instance if the ordering is optional, if the
+                // minimum is up all the time, or if the dependant gets no node.
                 boolean reliesOnRunningInstances =
                         dependant.resource() instanceof Primitive user
                                 && situation.of(user).isActive()
@@ -79,9 +80,10 @@ final class MinimumOrders {
                 else if (keptDuringMove.isKept(ordering, dependant.resource())) kept.add(dependant);
                 else behindGate.add(dependant);
                 if (!reliesOnRunningInstances || enoughStayUp(ordering)) continue;
+                // Too few instances stay up, so those that move are restarted in turn, if that
+                // keeps the minimum up.
                 needsRollingRestart = true;
-                // The instances restart in turn, so the dependant's start has to wait for an
-                // instance that stays up.
+                // A dependant that moves by stop and start then needs the gate for its start, too.
                 if (ordering.force() == Force.MANDATORY
                         && movesByRestart((Primitive) dependant.resource()))
                     behindGate.add(dependant);
@@ -140,7 +142,7 @@ final class MinimumOrders {
     }
 
     /// Returns what the dependant uses during the transition: instances on any node if the minimum stays up all the time,
-    /// otherwise the whole supplier.
+    /// otherwise all instances.
     ServedBy servedBy(Ordering.AtLeast ordering, Primitive user) {
         if (assignment.node(user).isEmpty()) return ServedBy.NOTHING;
         return enoughStayUp(ordering) || rollingRestart.meetsMinimum(ordering)

@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// Ensures that each host's controller has the current parameters of a resource with `on-change=keep` before the parameters
-/// change again. [MigrationHistoryCleanup] uses this class.
+/// change again. [MigrationHistoryCleanup] uses this class. With that option, a [ChangeMonitor] replaces the restart
+/// after a change. That one-time monitor tests whether the agent finds the resource running with the new parameters.
 ///
 /// A host stops a resource with the parameters of its own last start, or of its last probe that ended as expected. Arrivals by
 /// migration and recurring monitors don't count. So after a migration the host may remember outdated parameters, and after a
@@ -56,9 +57,10 @@ final class RememberedParameters {
                         : List.of();
     }
 
-    /// Whether a restart is pending. The host must keep the former parameters for the stop of that restart. The latest
-    /// non-recurring operation decides: either it had former parameters, or it was a [ChangeMonitor] that has not found the
-    /// resource running with the new ones. A monitor from [#planReminder] (`REMINDER`) is no such test.
+    /// Whether a restart is pending. The host must keep the former parameters for the stop of that restart. A restart
+    /// is pending if the latest non-recurring operation had former parameters, or was a [ChangeMonitor] that has not found
+    /// the resource running with the new ones. `attemptOf` is `REMINDER` for all operations that are no such test,
+    /// including the monitor of [#planReminder].
     private boolean awaitsRestart(OperationHistory history) {
         return history.sinceStart().reversed().stream()
                 .filter(it -> !it.interval().isRecurring() && !it.isLastFailure())
@@ -69,8 +71,8 @@ final class RememberedParameters {
                                         && !ChangeMonitor.confirms(it)));
     }
 
-    /// Returns the nodes whose histories have former parameters. Pacemaker's scheduler would restart the resource even if only a
-    /// `migrate_from` has them.
+    /// Returns the nodes whose histories have former parameters. The caller deletes these histories, because Pacemaker's
+    /// scheduler would restart the resource even if only a `migrate_from` has such parameters.
     List<Node> outdated() {
         return histories.stream()
                 .filter(it -> it.entries().stream().anyMatch(entry -> isOutdated(entry, it.node())))

@@ -38,7 +38,8 @@ public final class PostponedBoots {
             if (!(resource instanceof Primitive dependant) || !situation.of(dependant).isActive())
                 continue;
             if (cannotBeStoppedYet(situation.of(dependant))) notStoppable.add(dependant);
-            // The second case: only a healthy VM that the plan would not stop anyway is spared.
+            // The second case: a dependency that seems to be down is still being probed. Its boot
+            // waits only for the sake of a healthy VM that the plan would not stop anyway.
             if (!dependant.isMigratable() || situation.of(dependant).failed()) continue;
             for (Need need : needs.of(dependant))
                 if (need.restartsAfterBoot()
@@ -47,13 +48,23 @@ public final class PostponedBoots {
                                 dependant, situation.currentNode(dependant).orElseThrow()))
                     postponed.addAll(need.down(situation));
         }
-        // The first case. A running dependency of a resource that can't be stopped yet can't be
-        // stopped either, so the boots of its own dependencies wait, too. A clone does not boot
-        // while any of its instances runs.
+        postponeDependencies(situation, needs, notStoppable, postponed);
+        return postponed;
+    }
+
+    /// Handles the first case: adds the dependencies of the resources in `notStoppable` to `postponed`.
+    /// A running dependency of such a resource can't be stopped either, so its own dependencies are added, too.
+    private static void postponeDependencies(
+            Situation situation,
+            Needs needs,
+            ArrayDeque<Primitive> notStoppable,
+            Set<Primitive> postponed) {
         var seen = new HashSet<>(notStoppable);
         while (!notStoppable.isEmpty())
             for (Need need : needs.of(notStoppable.poll())) {
                 if (!need.restartsAfterBoot()) continue;
+                // While any instance of a clone runs, the start of another is no boot, and `down`
+                // is empty.
                 postponed.addAll(
                         need.resource() instanceof Clone
                                 ? need.down(situation)
@@ -61,7 +72,6 @@ public final class PostponedBoots {
                 for (Primitive part : need.resource().primitives())
                     if (situation.of(part).isActive() && seen.add(part)) notStoppable.add(part);
             }
-        return postponed;
     }
 
     /// Whether the resource is migrating, or is in a doubt that probes can resolve. They can't if the agent is unable to

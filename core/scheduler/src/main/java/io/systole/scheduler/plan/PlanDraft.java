@@ -171,11 +171,13 @@ public final class PlanDraft {
     private void updateNecessity(Action action, Resource resource, Necessity necessity) {
         boolean isUnmanagedOperation =
                 !details.isManaged(resource) && action.node().isPresent() && !action.isPseudo();
+        // Only recurring operations and their cancellations have this meta-attribute.
         boolean hasInterval = action.meta().containsKey("interval");
         if (isUnmanagedOperation && !hasInterval) action.makeOptional();
         else if (necessity == Necessity.REQUIRED) action.require();
     }
 
+    /// Applies the verdict of [Readiness]: whether the action can run, and whether its reason is replaced or erased.
     private void updateRunnable(Action action) {
         switch (readiness.of(action)) {
             case Readiness.Verdict.Ready(var forgetReason) -> {
@@ -204,8 +206,8 @@ public final class PlanDraft {
         return action;
     }
 
-    /// Cancels a recurring operation. The cancellation keeps the operation's key, so it replaces the action that stands for the
-    /// running operation.
+    /// Cancels a recurring operation. The draft may already have an optional action for an operation that is active. That
+    /// action is turned into the cancellation, and keeps its key.
     public Action cancel(Primitive resource, TaskName task, Interval interval, Node node) {
         Action action = obtain(resource, task, interval, Optional.of(node), Necessity.REQUIRED);
         if (action.cancelledTask().isEmpty()) action.turnIntoCancellation(task);

@@ -74,7 +74,8 @@ public interface Situation {
     /// Whether fencing the node could succeed.
     boolean canFence(Node node);
 
-    /// Returns the recovery needs, in the order of reading.
+    /// Returns the actions that the status calls for, such as a fencing or the stop of a failed resource, in the order in
+    /// which the status was read. They are not *needs* in the sense of required resources.
     List<RecoveryNeed> recoveryNeeds();
 
     /// Returns the failed monitors of running resources that don't count as failures, or not yet.
@@ -104,10 +105,11 @@ public interface Situation {
     /// Returns the states of tickets by id.
     Map<String, TicketState> tickets();
 
-    /// Returns the collector of instants at which the situation may change without a new CIB.
+    /// Returns the callback by which a stage reports when the situation may change without a new CIB, for example because
+    /// a failure expires. A new plan is due at that time; see [#recheckBy].
     Changes changes();
 
-    /// Returns the collector of instants at which the results of rules may change.
+    /// Like [#changes], for the times at which the results of rules may change.
     Changes ruleChanges();
 
     /// Returns the earliest future instant in [#changes] and [#ruleChanges].

@@ -59,9 +59,9 @@ final class XlDriver implements GuestDriver {
 
     @Override
     public List<ListedDomain> list(Map<String, String> resources) throws IOException {
-        // The `xl` processes that send a domain are read before and after the list, so that one
-        // which ends or begins meanwhile is seen too. Their arguments give a domain by name or by
-        // id.
+        // A domain is "sent" while an `xl` process migrates or saves it; the process has its name
+        // or id as an argument. The processes are read before and after the list, so that one
+        // which ends or begins meanwhile is seen too.
         var senderArguments = new HashSet<>(migrations.sentWords());
         List<Xl.Row> rows = xl.list();
         senderArguments.addAll(migrations.sentWords());
@@ -82,9 +82,10 @@ final class XlDriver implements GuestDriver {
                 .toList();
     }
 
-    /// Destroys a domain if it still has this name, the name is that of a migration's second domain, and it does not run.
+    /// Destroys a domain that `xl migrate` has left behind, which is named `GUEST--incoming` or `GUEST--migratedaway`. The
+    /// domain must still have this id and name, and be paused or suspended.
     void removeLeftover(int id, String name) throws IOException {
-        // `isCopy` looks only at the name.
+        // `isCopy` only tests the name for these suffixes, so the other arguments are arbitrary.
         if (!new XenDomain(name, id, State.PAUSED, /* isSent= */ false).isCopy())
             throw new IOException("'%s' is not the name of a leftover".formatted(name));
         if (xl.list().stream()
@@ -97,8 +98,8 @@ final class XlDriver implements GuestDriver {
     }
 
     /// Compares the running guests' disks, and nothing else, with their definitions. The disks are read again for a new
-    /// domain, or when they are too old. `pause` stays empty: a migration may have paused the guest, so the report of the
-    /// leftovers covers that.
+    /// domain, or when they are too old. A paused guest is not reported here, because a migration may have paused it.
+    /// `XenDomainMonitor` reports paused domains, and looks for leftovers among them.
     @Override
     public synchronized Inspection inspect(Map<String, Definition> defined) throws IOException {
         Instant now = clock.instant();

@@ -67,7 +67,7 @@ public final class PrecheckRunner {
     /// The VMs and target hosts to precheck.
     ///
     /// @param guests the VMs that may migrate
-    /// @param files all VMs whose files must be on this host
+    /// @param files the VMs whose files can be checked now, because the cluster has started their storage and bridges here
     /// @param local those of `guests` that run here
     /// @param running all VMs that run here
     private record Subjects(
@@ -91,7 +91,10 @@ public final class PrecheckRunner {
     private final HelperPrechecks helper;
     private final FactReporter facts;
     private final FurtherFindings further;
+
+    /// Hashes the configuration for the root helper, which reads the configuration again only if the hash has changed.
     private final ConfigurationToken token = new ConfigurationToken();
+
     private final Supplier<Snapshot> cluster;
     private final TaskStatus status;
     private final Consumer<String> log;
@@ -313,8 +316,7 @@ public final class PrecheckRunner {
             tools.reports(PrecheckReport.TYPE)
                     .forEach((other, it) -> results.put(other, it.results()));
         results.put(host, checkFiles(snapshot));
-        // This publishes the facts. A new defect counts only when two checks in a row have found
-        // it.
+        // `checked` publishes the facts. A new defect counts only after a second check finds it.
         boolean needsConfirmation = facts.checked(snapshot, vms, results);
         if (needsConfirmation) {
             results.put(host, checkFiles(snapshot));
@@ -340,10 +342,10 @@ public final class PrecheckRunner {
     /// Has the root helper check the VMs' files. A VM that may migrate but can't be checked here gets the result "not
     /// ready".
     private List<PrecheckResult> checkFiles(Snapshot before) {
-        List<Guest> ready = subjects.files();
+        List<Guest> checkable = subjects.files();
         var results = new ArrayList<PrecheckResult>();
         try {
-            results.addAll(helper.files(ready, subjects.running(), token.of(before.document())));
+            results.addAll(helper.files(checkable, subjects.running(), token.of(before.document())));
             hasHelperFailed = false;
         } catch (IOException failure) {
             hasHelperFailed = true;
@@ -351,7 +353,7 @@ public final class PrecheckRunner {
                     "The checks before migrations can't run (%s).".formatted(failure.getMessage()),
                     "Check `systemctl status %s`.".formatted(RootHelper.SOCKET));
             String cause = "the root helper has failed (%s)".formatted(failure.getMessage());
-            for (Guest guest : ready)
+            for (Guest guest : checkable)
                 results.add(PrecheckResult.Unchecked.of(guest.resource(), Reason.FILES, cause));
         }
         // A file may be missing only because the cluster has stopped its storage during the check.
@@ -359,8 +361,8 @@ public final class PrecheckRunner {
         Snapshot after = cluster.get();
         if (after.document() != before.document()
                 && results.stream().anyMatch(PrecheckResult.Lacks.class::isInstance))
-            ready = PrecheckPolicy.checkable(ready, after, host);
-        Set<String> checked = ready.stream().map(Guest::resource).collect(Collectors.toSet());
+            checkable = PrecheckPolicy.checkable(checkable, after, host);
+        Set<String> checked = checkable.stream().map(Guest::resource).collect(Collectors.toSet());
         results.removeIf(
                 it -> !checked.contains(it.resource()) && !it.resource().equals(VmFinding.ALL));
         for (Guest guest : subjects.guests())
