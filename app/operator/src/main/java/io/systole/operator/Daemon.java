@@ -47,7 +47,8 @@ final class Daemon {
     /// Fetches from the other hosts the CIBs that are missing in the journal.
     private final MissedHistory missed;
 
-    /// How long Corosync takes to give up a silent host. It is added to each CIB in the journal.
+    /// How long Corosync takes to give up a silent host. It is added to each CIB in the journal, because the history must
+    /// know that a host was lost that much earlier than the CIB shows.
     private volatile Optional<Duration> lossDelay = Optional.empty();
 
     /// This daemon's address and certificate; empty until the API is served.
@@ -80,7 +81,7 @@ final class Daemon {
         log.accept(
                 "Connected to the cluster. Its history is written to %s."
                         .formatted(JOURNAL_DIRECTORY));
-        PeriodicTask requests = driveRequests(cluster);
+        PeriodicTask requests = requestTask(cluster);
         startThread(
                 "requests",
                 () -> {
@@ -169,7 +170,9 @@ final class Daemon {
         collectedHeap = Runtime.getRuntime().totalMemory();
     }
 
-    private PeriodicTask driveRequests(LiveCluster cluster) {
+    /// Creates the task that advances operator requests after each change of the CIB. On the DC it takes the next step of a
+    /// maintenance run, and removes the location rules and notes of finished requests.
+    private PeriodicTask requestTask(LiveCluster cluster) {
         String recovery = "Operator requests continue.";
         var driver =
                 new RequestDriver(cluster, thisHost::isDc, clock, tasks.task("requests", recovery));

@@ -13,6 +13,10 @@ import java.util.Optional;
 
 /// The request of `systole restart`, which stops a resource and starts it again, on its host if it can run there. The start
 /// happens even if the command ends early.
+///
+/// [Restart] sets a temporary `target-role=Stopped`. [RestartInPlace] adds location rules that bring the resource, and the
+/// dependants that stop with it, back to their hosts. It needs the scheduler's plan to find those dependants, so only
+/// [#in(Snapshot)] adds the rules.
 public record RestartResource(String resource) implements ResourceRequest {
     @Override
     public Element in(Element document, Instant now) {

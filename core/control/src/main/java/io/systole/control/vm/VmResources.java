@@ -37,7 +37,10 @@ public final class VmResources {
                     "node_ip_attribute");
 
     private final Snapshot cluster;
+
+    /// The cluster's VMs that name a definition file. Parameters that depend on the host have the first host's values.
     private final List<Guest> guests;
+
     private final UnaryOperator<String> unusedId;
 
     public VmResources(Snapshot cluster) {
@@ -163,6 +166,7 @@ public final class VmResources {
         var meta =
                 new LinkedHashMap<>(
                         Map.of("allow-migrate", Boolean.toString(vm.definition().canMigrate())));
+        // These spare the VM a restart for a changed parameter, and needless moves.
         meta.put("on-change", "keep");
         if (!hasDefaultStickiness()) meta.put("resource-stickiness", "100");
         var utilization = new LinkedHashMap<String, String>();

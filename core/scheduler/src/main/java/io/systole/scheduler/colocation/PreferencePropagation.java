@@ -120,7 +120,8 @@ public final class PreferencePropagation {
     }
 
     /// Adds the preferences of `source` alone to `sum`. Under [Negative#AVOID], a node whose positive score would turn
-    /// negative is banned for now. Returns those nodes, which [#keepPossible] later sets to 1.
+    /// negative is banned for now, so that it doesn't count as a node that is left, and later resources on the path
+    /// leave its score alone. Returns those nodes, which [#keepPossible] sets to 1 as soon as the walk turns back.
     private BitSet addOwn(Resource source, Colocation via, NodeScores sum, float factor) {
         var banned = new BitSet();
         for (var preference : context.preferences().of(source, via, target, sum, factor)) {

@@ -22,6 +22,7 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
         return firstStuckAction(resource).isPresent();
     }
 
+    /// Returns the resource's first action that can never begin. A monitor doesn't count, because it changes nothing.
     private Optional<PlannedAction> firstStuckAction(Primitive resource) {
         return plan.of(resource).stream()
                 .filter(neverBegun::contains)
@@ -47,7 +48,8 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
                     ResourceLink.order(other, waiting, constraints)
                             .or(() -> ResourceLink.order(waiting, other, constraints));
             var link = new Reason.WaitsInVain(waiting.plainName(), other.plainName(), ordering);
-            if (!Cause.reasons(rest).contains(link)) rest = List.of(link.causedBy(rest));
+            boolean isRepeated = Cause.reasons(rest).contains(link);
+            if (!isRepeated) rest = List.of(link.causedBy(rest));
         }
         return rest;
     }

@@ -41,7 +41,8 @@ public record StrayGuest(
                 : "runs on %s, where the cluster has not started it".formatted(hosts.getFirst());
     }
 
-    /// Returns the next step, in lower case and without a full stop.
+    /// Returns the next step, in lower case and without a full stop. An agent looks for the domain that the VM's definition
+    /// on its host names, so the right definition lets it find a hidden guest.
     public String remedy() {
         if (runsTwice())
             return "end the wrong copy at once, with `%s` on its host: two can ruin its disks"
@@ -57,7 +58,8 @@ public record StrayGuest(
         return asUncertainVm().advice();
     }
 
-    /// Describes the guest as a VM in doubt.
+    /// Describes the guest as a VM in doubt, because the scheduler likewise neither starts nor stops it. The advice for a
+    /// hidden guest also covers a false report, which a stop of `systoled` withdraws.
     public UncertainVm asUncertainVm() {
         NodeName host = recorded.orElse(hosts.getFirst());
         String hiddenGuestAdvice =

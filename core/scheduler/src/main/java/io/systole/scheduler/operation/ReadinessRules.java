@@ -33,13 +33,15 @@ public final class ReadinessRules implements Readiness {
         if (action.node().isEmpty()) return IMPOSSIBLE;
         Node node = action.node().get();
         NodeCondition condition = assignment.of(node);
-        // An offline guest node counts as reachable, unless it is to be reset.
+        // An offline guest node counts as reachable, because its VM may start in this transition.
+        // The exception is one that must be fenced by a restart of its VM (`needsReset`).
         boolean reachable =
                 condition.online() || (node.isGuest() && !condition.contact().needsReset());
         if (!action.mayRunOnDc() && (!reachable || condition.pending())) return IMPOSSIBLE;
         // The action needs neither quorum nor fencing.
         if (action.prerequisite() == Action.Prerequisite.NOTHING) {
-            // A guest node can't be fenced if its host is down and can't be fenced either.
+            // As in Pacemaker, the action is still impossible on a guest node whose host is down
+            // and can't be fenced.
             boolean lostGuest = node.isGuest() && !situation.canFence(node);
             return lostGuest ? IMPOSSIBLE : READY_WITHOUT_REASON;
         }

@@ -41,7 +41,8 @@ public final class RemoteNodeOrders {
         this.assignment = planning.assignment();
     }
 
-    /// Requests fencing of remote nodes whose connection is unrecoverable. Checked only if start-up probes are enabled.
+    /// Requests fencing of remote nodes whose connection is unrecoverable. It does nothing with
+    /// `enable-startup-probes=false`; [#add] still requests it for a node on which a resource must be stopped.
     public static void fenceUnreachable(Planning planning) {
         var situation = planning.situation();
         var assignment = planning.assignment();
@@ -158,8 +159,9 @@ public final class RemoteNodeOrders {
                     FencingReason.OfNode.ACTIVE_BEHIND_CLOSED_CONNECTION);
     }
 
-    /// Orders an action on a remote node, by the state that the node's connection has during the transition. A recurring
-    /// monitor is started again with each new connection.
+    /// Orders an action on a remote node, by the state that the node's connection has during the transition: it stays up
+    /// (`ALIVE`), moves to another host (`RECONNECTING`), ends in an orderly way (`STOPPED`), is down for now
+    /// (`UNKNOWN`), or is unrecoverable (`FAILED`). A recurring monitor is started again with each new connection.
     private void onRemote(Action action, Node node, Primitive connection) {
         RemoteState state = RemoteState.of(node, situation, assignment);
         switch (action.task()) {
