@@ -41,8 +41,9 @@ record HostTasks(
 
     private static final RootHelper HELPER = RootHelper.ofThisHost();
 
-    /// Starts all tasks. Most report to two statuses, which may have the same name: one for their expected failures, and
-    /// one for unexpected exceptions in their step.
+    /// Starts all tasks. Each call of `tasks.task(name, recovery)` creates an independent status, which logs and publishes
+    /// the failures reported to it, and logs `recovery` at the next success. Most tasks have two, possibly with one name:
+    /// the worker reports its expected failures to one, and [PeriodicTask] reports unexpected exceptions to the other.
     ///
     /// @param balancer runs after each measurement of the load
     void start(Balancer balancer) {
@@ -246,6 +247,7 @@ record HostTasks(
         };
     }
 
+    /// Returns the present cluster, under the policy that its CIB names, or `pacemaker` if it names none.
     private Snapshot snapshot() {
         return new Snapshot(
                 cluster.document(), clock.instant(), named -> named.orElse(Policy.PACEMAKER));

@@ -47,6 +47,8 @@ final class ContinuitySimulation {
         var assumption =
                 assumption(origin.trigger())
                         .filter(_ -> !result.interrupted().contains(origin.resource()));
+        // The verdict names one reason why the resource was spared: the assumption if there is one,
+        // otherwise a hold of the resource or its origin.
         boolean isHeld =
                 assumption.isEmpty()
                         && (result.held().contains(resource)
@@ -54,7 +56,8 @@ final class ContinuitySimulation {
         return new ContinuityOutcome(isHeld ? Verdict.HELD : Verdict.GOES_ON, assumption);
     }
 
-    /// Returns what the simulation takes for granted about the origin, such as that it has outlived its migration.
+    /// Returns what the simulation takes for granted about the origin, which the saved inputs can't confirm. For example, a
+    /// failed monitor is repeated under `continuity`, and as each simulated operation succeeds, it is a false alarm.
     private static Optional<Assumption> assumption(InterruptionTrigger trigger) {
         return switch (trigger) {
             case MIGRATION_FAILED, MIGRATION_CUT_SHORT ->

@@ -65,7 +65,9 @@ final class Histories {
                 .findFirst();
     }
 
-    /// Returns the target of a successful `migrate_to` from this host, if the target's last record is an earlier stop.
+    /// Returns the target of a successful `migrate_to` from this host, if the target's last record is an earlier stop. The
+    /// resource has then reached the target, whose history still shows it as stopped. Pacemaker's rules can mistake that
+    /// old record for the end of this migration, and start the resource a second time.
     Optional<NodeName> staleTarget(String resource, NodeName source) {
         return latest(resource, source)
                 .filter(it -> it.is(Task.MIGRATE_TO) && it.hasSucceeded())
@@ -76,8 +78,8 @@ final class Histories {
                 .map(PastOperation::host);
     }
 
-    /// Returns the last operation that says something about the resource's state on the host. A pending operation is the
-    /// latest, but a pending monitor says nothing.
+    /// Returns the last operation that says something about the resource's state on the host. A pending operation counts as
+    /// the latest, but a pending monitor says nothing.
     Optional<PastOperation> latest(String resource, NodeName host) {
         return histories.entries(host.value(), resource).stream()
                 .map(entry -> new PastOperation(resource, host, entry))

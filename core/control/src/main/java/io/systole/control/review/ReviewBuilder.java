@@ -78,6 +78,8 @@ public final class ReviewBuilder {
                                                 PastOperation::resource,
                                                 TreeMap::new,
                                                 Collectors.toList())));
+        // The next plan is told which resources are down, because it may only continue an aborted
+        // transition. Its stops then keep the assessment of the plan that began the interruption.
         var down = new HashMap<String, InterruptionAssessment>();
         trackers.forEach((resource, tracker) -> {
             tracker.follow(step);

@@ -44,6 +44,8 @@ public final class EarlierConfiguration {
                         present,
                         child -> child.is("configuration"),
                         now -> earlier.child("configuration").orElse(now));
+        // `earlier` may contain the expiring rules of a move or a restart that was under way then.
+        // They are removed, so that the request does not begin again.
         for (String resource : TemporaryRule.resources(changed))
             changed = TemporaryRule.removed(changed, resource);
         for (String resource : Restart.resources(changed)) changed = Restart.end(changed, resource);
@@ -59,7 +61,7 @@ public final class EarlierConfiguration {
             for (String name : List.of(EXCHANGE, "maintenance-mode"))
                 changed = withPresentOption(changed, present, name);
         for (NodeName host : CibValues.hosts(changed).keySet())
-            for (String name : UNDER_WAY) changed = withPresent(changed, present, host, name);
+            for (String name : UNDER_WAY) changed = withPresentAttribute(changed, present, host, name);
         return changed;
     }
 
@@ -83,7 +85,9 @@ public final class EarlierConfiguration {
         return changed;
     }
 
-    /// A removal ends if the rollback brings its resource back.
+    /// Replaces the removals that were under way in the earlier configuration by the present ones. A removal
+    /// ([ResourceRelease]) has deleted its resource from the configuration, and lasts until the histories are erased. It
+    /// ends if the rollback brings its resource back.
     private static Element withPresentRemovals(Element restored, Element present) {
         List<String> past = ResourceRelease.resources(restored);
         var open = new ArrayList<>(ResourceRelease.resources(present));
@@ -110,7 +114,7 @@ public final class EarlierConfiguration {
     }
 
     /// Returns `changed` with the host's attribute as it is in `present`.
-    private static Element withPresent(
+    private static Element withPresentAttribute(
             Element changed, Element present, NodeName host, String name) {
         Optional<String> now = CibValues.attribute(present, host, name);
         if (now.equals(CibValues.attribute(changed, host, name))) return changed;

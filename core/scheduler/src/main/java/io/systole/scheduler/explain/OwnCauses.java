@@ -101,7 +101,7 @@ final class OwnCauses {
     }
 
     /// Warns that the resource may still run on a lost node, because its last operation there succeeded and was no stop.
-    /// Without fencing, the plan assumes that it has stopped.
+    /// Without fencing, the plan assumes that it has stopped. Instances of anonymous clones get no warning.
     List<Cause> unfenced(Primitive primitive) {
         if (inventory.options().fencingEnabled() || !primitive.isUnique()) return List.of();
         return inventory.nodes().stream()
@@ -191,6 +191,7 @@ final class OwnCauses {
         var node = situation.currentNode(primitive).map(Node::name);
         if (!why.isEmpty())
             found.add(new Reason.Unmanaged(primitive.plainName(), maintenance, node).causedBy(why));
+        // As in Pacemaker, no resource is managed while fencing is enabled but has no device.
         if (options.fencingEnabled() && !inventory.hasFenceDevice())
             found.add(new Reason.NoFenceDevice().asLeaf());
         return found;

@@ -64,7 +64,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
     /// Finds the smallest VM whose migration to a third node frees enough room for the resource. Records both moves in
     /// `nodes`, so that later calls don't use the same room, and returns them. Returns none if there is no such VM.
     private List<FixedPlacement> reserveRoom(Primitive resource) {
-        if (!isFree(resource)) return List.of();
+        if (!isFreeToMove(resource)) return List.of();
         var residents =
                 review.situation().inventory().nodes().stream()
                         .filter(node -> nodes.lacksOnlyRoom(resource, node))
@@ -79,7 +79,9 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                             && mayMove(other, target);
             if (!suffices) continue;
             var third = nodeFor(other, target);
-            // A mere preference does not block a drain.
+            // A healthy resource is here because it must leave a drained node, which outweighs the
+            // preference of `other` for its present node. For a resource that is down, `other` is
+            // moved only if its scores would not bring it back.
             if (third.isEmpty()
                     || (!review.running().isHealthy(resource)
                             && wouldMoveBack(other, target, third.get()))) continue;
@@ -127,7 +129,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                 && review.assignment().node(other).filter(home::equals).isPresent()
                 && !review.situation().of(other).startPending()
                 && !review.analysis().interrupts(other)
-                && isFree(other);
+                && isFreeToMove(other);
     }
 
     /// Whether the resource is a clone that can run on every node. If a clone has fewer instances than nodes, or its instances
@@ -141,8 +143,9 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                                 .count();
     }
 
-    /// Whether the resource must run with nothing but clones, and has no fixed placement yet.
-    private boolean isFree(Primitive resource) {
+    /// Whether the resource is in no collective, has no fixed placement yet, and has no mandatory colocation except with
+    /// clones that can run on every node.
+    private boolean isFreeToMove(Primitive resource) {
         if (resource.parent().isPresent()) return false;
         if (review.assignment().holds().of(resource).isPresent() || nodes.isRelocated(resource))
             return false;

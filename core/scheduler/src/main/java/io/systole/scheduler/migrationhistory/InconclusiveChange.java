@@ -40,8 +40,9 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
         WITHDRAWN
     }
 
-    /// Reads the state from one node's history. Returns empty if the change monitor has found the VM or has timed out, if a
-    /// confirmation could make SBD reset the host, or if a recurring monitor has reliably reported "not running".
+    /// Reads the state from one node's history. Returns empty if the change monitor has found the VM or has timed out, or
+    /// if a recurring monitor has reliably reported "not running". It is also empty with `on-fail=fence` under SBD without
+    /// a disk: a confirmation may well fail, and SBD would then reset the host within seconds.
     ///
     /// @param entries of one node, oldest first
     public static Optional<InconclusiveChange> read(
@@ -84,12 +85,12 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
     /// Whether a configured monitor has found the guest stopped. Such a monitor still uses the former parameters, so its result
     /// is reliable.
     private static boolean isGuestFoundStopped(HistoryEntry entry) {
-        return isFailedMonitor(entry)
+        return isFailedRecurringMonitor(entry)
                 && !isConfirmation(entry)
                 && entry.exitCode() == ExitCode.NOT_RUNNING;
     }
 
-    private static boolean isFailedMonitor(HistoryEntry entry) {
+    private static boolean isFailedRecurringMonitor(HistoryEntry entry) {
         return entry.isLastFailure() && entry.interval().isRecurring();
     }
 
@@ -107,12 +108,13 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
         return entry.interval().isRecurring() && entry.note() instanceof Note.ChangeCheck;
     }
 
-    /// Returns the entries that show the state of the VM. While a change is inconclusive (`isInDoubt`), the error or
-    /// timeout of a monitor does not count, because the monitor could not be repeated with the changed parameters.
+    /// Returns the entries that show the state of the VM. A confirmation never does, because it tests the new parameters.
+    /// While a change is inconclusive (`isInDoubt`), the error or timeout of a configured monitor does not count either:
+    /// such a failure is normally repeated before it counts, which is not possible with the changed parameters.
     public static List<HistoryEntry> counted(List<HistoryEntry> entries, boolean isInDoubt) {
         return entries.stream()
                 .filter(it -> !isConfirmation(it))
-                .filter(it -> !(isInDoubt && isFailedMonitor(it)))
+                .filter(it -> !(isInDoubt && isFailedRecurringMonitor(it)))
                 .toList();
     }
 }

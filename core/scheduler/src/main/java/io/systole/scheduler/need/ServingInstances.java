@@ -85,14 +85,15 @@ public final class ServingInstances {
         var to = assignment.node(dependant);
         if (to.isEmpty()) return ServedBy.NOTHING;
         var local = afterTransition(supplier.resource(), supplier.task(), to.get());
-        // An instance of a cloned group is only partly up if the group has more members than
-        // `local`.
+        // In a cloned group, `local` holds the members that will be up on the node. If the group
+        // has more members than that, the node's instance is incomplete.
         boolean lacksMember =
                 supplier.resource() instanceof Clone clone
                         && clone.children().stream()
                                 .anyMatch(it -> local.size() < it.children().size());
         if (!local.isEmpty() && !lacksMember) return ServedBy.SAME_NODE;
-        // The node lacks a complete instance, so the dependant relies on the supplier as a whole.
+        // The node lacks a complete instance, so one on another node must stay up. If one does, the
+        // dependant still uses those members that are up on its own node.
         if (!staysUp(supplier.resource(), supplier.task())) return ServedBy.ALL;
         return local.isEmpty() ? ServedBy.OTHER_NODES : ServedBy.SAME_NODE;
     }

@@ -91,8 +91,8 @@ final class RemedyFinder {
                                 remedies.meta(name, "on-drain", "stop", harm)));
     }
 
-    /// Proposes `on-drain=stay` for a resource that a drain stops because no other host may run it. Clone instances whose
-    /// id differs from their name are left out.
+    /// Proposes `on-drain=stay` for a resource that a drain stops because no other host may run it. Numbered clone
+    /// instances, such as `web:1` of `web`, are left out.
     private Stream<Remedy> stayInsteadOfStopping() {
         return goal.outcomes(plan).stream()
                 .filter(it ->
@@ -317,7 +317,8 @@ final class RemedyFinder {
     }
 
     /// Proposes to bring the node back into service, unless the query assumes its drain or loss. For a lost cluster node it
-    /// is enough to confirm that it is off, unless the goal is that a resource may run on a certain node.
+    /// is enough to confirm that it is off, unless the goal is that a resource may run on a certain node. An unclean node
+    /// that is still online (`answers`) gets no remedy here.
     private Stream<Remedy> ofNode(Reason.NodeUnfit unfit) {
         NodeName node = unfit.node();
         if (assumedGone.contains(node) && unfit.state() != Reason.NodeState.MAINTENANCE)
@@ -471,7 +472,7 @@ final class RemedyFinder {
 
     /// Proposes to loosen an ordering by which the resource follows its partner: with `on-move=keep`, or by making the
     /// ordering optional. The latter is a last resort if the partner is a clone instance, or stays down and is not part of
-    /// a chain of VMs.
+    /// a *chain*: an ordering of resource sets in which the partner is a VM, and several resources wait for earlier ones.
     private Stream<Remedy> ofOrder(Reason.Follows follows) {
         Outcome other = follows.partnerOutcome();
         if (follows.tie() != Reason.Tie.AFTER) return Stream.empty();
@@ -489,9 +490,9 @@ final class RemedyFinder {
                                             then,
                                             order.attribute("first", other.name()),
                                             forAWhile);
-                    List<String> later = configured.laterInSets(order);
+                    List<String> waiting = configured.laterInSets(order);
                     // A chain of VMs usually only staggers their starts.
-                    boolean isChain = later.size() > 1 && configured.isVm(other.name());
+                    boolean isChain = waiting.size() > 1 && configured.isVm(other.name());
                     boolean isInstance = !other.resource().equals(other.name());
                     boolean isMild = !isInstance && (other.healthy() || isChain);
                     return Stream.concat(
@@ -501,11 +502,11 @@ final class RemedyFinder {
                                             policy == Policy.CONTINUITY && other.healthy(),
                                             remedies.meta(then, "on-move", "keep"))),
                             provided(
-                                    later.size() < 2
+                                    waiting.size() < 2
                                             ? condition
                                             : "if %s can each run without those before it%s"
                                                     .formatted(
-                                                            NameList.and(later, later.size()),
+                                                            NameList.and(waiting, waiting.size()),
                                                             forAWhile),
                                     remedies.optional(
                                             order.id(),
