@@ -61,8 +61,10 @@ public record ClusterStatus(
         return of(snapshot, view, migrations, /* earlier= */ Optional.empty());
     }
 
-    /// @param earlier a status from the same view. If the cluster is settled, the earlier [Protection] is reused, which saves
-    ///     simulating each host's loss
+    /// Computes the status, without leftover domains: [#with(List)] adds them.
+    ///
+    /// @param earlier a status that was computed from the same view. If the cluster is settled, its [Protection] is
+    ///     reused, which saves simulating each host's loss
     public static ClusterStatus of(
             Snapshot snapshot,
             ClusterView view,
@@ -182,7 +184,7 @@ public record ClusterStatus(
                 findings);
     }
 
-    /// Returns the VMs; in a cluster without any, the services.
+    /// Returns the VMs. In a cluster without any, [PlacedResources] has classified the services as VMs.
     public List<PlacedResource> vms() {
         return resources.stream().filter(PlacedResource::isVm).toList();
     }

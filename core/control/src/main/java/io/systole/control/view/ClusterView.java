@@ -71,13 +71,13 @@ public record ClusterView(
 
     /// Runs the scheduler, unless no host has joined yet or an operation is pending.
     ///
-    /// @param stays finds the held resources of a cluster at rest
+    /// @param findHeld finds the held resources of a cluster at rest, with or without their fixes
     private static ClusterView of(
-            Snapshot snapshot, Function<Schedule, List<AdvisedAnswer<HeldResource>>> stays) {
+            Snapshot snapshot, Function<Schedule, List<AdvisedAnswer<HeldResource>>> findHeld) {
         Element document = snapshot.document();
 
         if (!CibValues.isAnyHostOnline(document)) return unsettled(snapshot);
-        var outlook = new ClusterForecast(snapshot, stays);
+        var outlook = new ClusterForecast(snapshot, findHeld);
         if (snapshot.active().isAnyOperationPending()) return unsettled(snapshot, outlook);
         var decision =
                 LiveScheduler.decide(
@@ -96,7 +96,7 @@ public record ClusterView(
                 !isBusy,
                 decision.schedule().nextRetry(),
                 recheck,
-                isBusy ? staysWithoutAdvice(decision.schedule()) : stays.apply(decision.schedule()),
+                isBusy ? staysWithoutAdvice(decision.schedule()) : findHeld.apply(decision.schedule()),
                 decision.schedule().skippedMoves(),
                 outlook);
     }
@@ -117,8 +117,8 @@ public record ClusterView(
                 outlook);
     }
 
-    /// Returns the view of a simulated state. Unlike [#of(Snapshot)], it does not wait for migration histories to be deleted,
-    /// because a simulation keeps them.
+    /// Returns the view of a simulated state. In a real cluster, the scheduler deletes the histories of finished migrations
+    /// when it is idle, and [#of(Snapshot)] counts that as work. A simulation keeps those histories, so this view does not.
     public static ClusterView atRest(Snapshot snapshot) {
         Schedule schedule = snapshot.schedule();
         return new ClusterView(

@@ -20,8 +20,8 @@ import io.systole.scheduler.planning.Planning;
 /// Before `web` arrives on its target, it needs the instance on the target. Instances on other nodes don't matter.
 ///
 /// If the node of `web` has no instance, or if the constraint needs only a minimum of instances, `web` depends on the instances
-/// that stay up. If too few stay up, `web` depends on the whole clone, as under `pacemaker`. Members of a group are treated
-/// separately.
+/// that stay up. If too few stay up, `web` depends on the whole clone, as under `pacemaker`. If `web` is a group, these
+/// rules apply to each of its members.
 ///
 /// A resource that doesn't run yet waits for the whole dependency, because that interrupts nothing. The rules are in
 /// [ArrivalOrders], [DepartureOrders], [MinimumOrders] and, for bundles, [UsedReplicas].
@@ -66,8 +66,9 @@ final class DependencyOrders {
         }
     }
 
-    /// Passes the ordering to the rule that applies. If both events bring resources up, `then` is the dependant. If both
-    /// take resources down, `first` is the dependant. Any other ordering keeps its usual meaning.
+    /// Passes the ordering to the rule that applies. An [Event] is one end of it, such as the start of `web`. If both
+    /// events bring resources up, `then` is the dependant. If both take resources down, `first` is the dependant. Any
+    /// other ordering keeps its usual meaning.
     private void add(Ordering.Pair pair) {
         Event first = pair.first();
         Event then = pair.then();
@@ -87,9 +88,9 @@ final class DependencyOrders {
             // `dependants` splits the event of a running group or clone into one per primitive.
             for (Event dependant : orders.dependants(then)) arrivals.add(pair, first, dependant);
         } else if (first.goesDown() && then.goesDown() && pair.force() != Force.MANDATORY) {
-            // This is usually the inverse of an ordering of starts. `MANDATORY` marks the forward
-            // direction, so such an ordering was configured between stops, and keeps its usual
-            // meaning.
+            // "Start disk, then web" implies the inverse "stop web, then disk", which arrives here
+            // as `MANDATORY_INVERSE`. An ordering of stops that is `MANDATORY` was configured as
+            // such, so it goes to the last branch instead.
             for (Event dependant : orders.dependants(first)) departures.add(pair, dependant, then);
         } else {
             orders.add(first, then, ConstraintOrders.flags(pair.force(), first.task()));

@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
 ///
 /// This is a part of [CauseSearch], and calls back into it when the cause lies in another resource or in the node.
 /// [OwnCauses] has the causes that hold on every node, and [LocationOrigins] traces points to the rules and attributes
-/// behind them. `asLeaf` makes a [Cause] of a reason that has no further causes.
+/// behind them. `asLeaf` makes a [Cause] of a reason that has no further causes. A score is a sum of [ScorePart]s; the `by`
+/// of a part names its source, such as a constraint.
 final class NodeObstacles {
     private final CauseSearch search;
     private final DecidedPlan decided;
@@ -72,29 +73,17 @@ final class NodeObstacles {
         if (search.isNested() && primitive.targetRole() == Role.STOPPED) return found;
         // Why the node can't run any resource, such as a standby.
         found.addAll(search.unfit(node));
-        var unfit = decided.situation.of(primitive).unfit();
-        // A defect that the host has reported is named if it has kept the resource away: migrations
-        // to the host are excluded, or the resource got another node. It is also named if the
-        // node's score is negative: after a failed start, the defect is the likely cause.
-        if (unfit.include(node)
-                && (unfit.areExcluded()
-                        || assignment.node(primitive).isPresent()
-                        || assignment.scores(primitive).of(node).isNegative()))
-            found.add(
-                    new Reason.HostUnfit(
-                                    primitive.plainName(),
-                                    node.name(),
-                                    unfit.describe(node, "there"))
-                            .asLeaf());
-        // A fixed placement overrides the scores, so they would explain nothing.
+        reportedDefect(primitive, node).ifPresent(found::add);
+        // A fixed placement overrides the scores, so they would explain nothing. `kept` explains
+        // the fixed placement.
         if (assignment.holds().of(primitive).isPresent())
             return found.isEmpty() ? search.kept(primitive) : found;
         var bans = bans(primitive, node);
         found.addAll(bans);
         // The state of a migration may decide the node, and then the scores are not compared.
-        List<Cause> required = search.required(primitive);
-        if (!required.isEmpty()) {
-            if (found.isEmpty()) found.addAll(required);
+        List<Cause> migrationCauses = search.required(primitive);
+        if (!migrationCauses.isEmpty()) {
+            if (found.isEmpty()) found.addAll(migrationCauses);
             if (bans.isEmpty())
                 found.addAll(
                         own.failedMigrations(
@@ -111,6 +100,22 @@ final class NodeObstacles {
                 if (colocation.score().isMandatory())
                     found.addAll(primary(primitive, node, colocation));
         return found;
+    }
+
+    /// Returns the defect that the host has reported for the resource, such as a missing disk, if the defect has kept the
+    /// resource away: migrations to the host are excluded, or the resource got another node. It is also returned if the
+    /// node's score is negative, because after a failed start the defect is the likely cause.
+    private Optional<Cause> reportedDefect(Primitive primitive, Node node) {
+        var unfit = decided.situation.of(primitive).unfit();
+        boolean isObstacle =
+                unfit.include(node)
+                        && (unfit.areExcluded()
+                                || assignment.node(primitive).isPresent()
+                                || assignment.scores(primitive).of(node).isNegative());
+        if (!isObstacle) return Optional.empty();
+        String defect = unfit.describe(node, "there");
+        return Optional.of(
+                new Reason.HostUnfit(primitive.plainName(), node.name(), defect).asLeaf());
     }
 
     /// Returns what keeps all instances of a clone or bundle off the node. For a group, explains the first member that is not
@@ -297,9 +302,9 @@ final class NodeObstacles {
     /// explanation would be circular.
     private List<Cause> colocationCauses(Resource resource, Node node, Reason.Banned banned) {
         ScorePart part = banned.by();
-        // The part's source is the colocation. The kind PARTNER would mean that a dependent has
-        // passed the points on to this resource.
-        String id = part.by();
+        // With the kind COLOCATION, this resource is the dependent. With PARTNER it is the primary,
+        // to which a dependent has passed on its points.
+        String colocationId = part.by();
         boolean isDependent = part.kind() == ScorePart.Kind.COLOCATION;
         var found = new ArrayList<Cause>();
         boolean leadsBack = false;
@@ -307,7 +312,7 @@ final class NodeObstacles {
                 isDependent
                         ? decided.index.primaries(resource)
                         : decided.index.dependents(resource)) {
-            if (!colocation.id().equals(id)) continue;
+            if (!colocation.id().equals(colocationId)) continue;
             if (search.isOnPath(isDependent ? colocation.primary() : colocation.dependent(), node))
                 leadsBack = true;
             else

@@ -41,7 +41,8 @@ import java.util.stream.Stream;
 /// clone instance that is examined; it is *single* if it may run only once, so that all nodes report on the same thing. A
 /// [NodeReport] has what one node has recorded since the attempt, and its *answer* is `OPEN` if that node has yet to be
 /// probed. The report is *settled* if another start or migration has begun on that node since. A node is `DOWN` if it
-/// certainly runs nothing, and `LOST` if it can't be probed and will be fenced.
+/// certainly runs nothing, and `LOST` if it can't be probed and will be fenced. A conclusion gives nodes a [Place]: the
+/// resource runs `HERE`, is `NOT_HERE`, or is a `LEFTOVER` that must be stopped.
 public final class UncertainMigrations {
     private final OperationHistories status;
     private final InventoryBuilder inventoryBuilder;
@@ -350,16 +351,7 @@ public final class UncertainMigrations {
             places = decision.ofSingleResource(arrival(attempt, subject));
         else places = decision.ofInstances();
         if (places.isEmpty() && nodesToProbe.isEmpty()) return Optional.empty();
-        // Until the source records a stop, Pacemaker's library sees the resource there, and SBD
-        // would reset the source when it shuts down.
-        boolean lacksStop =
-                nodesToProbe.isEmpty()
-                        && subject.isSingle()
-                        && !subject.removed()
-                        && !resource.options().unmanaged()
-                        && reachabilityOf(attempt.source()) == NodeReachability.REACHABLE
-                        && nodeReport(attempt, attempt.source(), subject).lacksStop();
-        if (lacksStop)
+        if (nodesToProbe.isEmpty() && needsStopOnSource(attempt, subject, resource))
             source.ifPresent(node -> places.replace(node, Place.NOT_HERE, Place.LEFTOVER));
         return Optional.of(
                 new MigrationConclusion(
@@ -371,6 +363,18 @@ public final class UncertainMigrations {
                         /* suspectCopy= */ rules.flatMap(EvidenceRules::suspectCopy)
                                 .filter(_ -> atSource == ProbeAnswer.OPEN),
                         /* isDamaged= */ false));
+    }
+
+    /// Whether the source has sent the resource away, but has yet to record a stop. The watchdog daemon SBD judges its host
+    /// with Pacemaker's library, which sees the resource there until that stop. SBD would then reset the source when it
+    /// shuts down.
+    private boolean needsStopOnSource(
+            RecordedMigration attempt, MigratedResource subject, Primitive resource) {
+        return subject.isSingle()
+                && !subject.removed()
+                && !resource.options().unmanaged()
+                && reachabilityOf(attempt.source()) == NodeReachability.REACHABLE
+                && nodeReport(attempt, attempt.source(), subject).lacksStop();
     }
 
     /// Returns the exceptions to the table in the class comment. They apply only to a single resource whose migration has

@@ -91,6 +91,8 @@ public final class FencingRequests {
 
     /// Orders the unfencing of the node before this probe or start, and requires the unfencing unless the node is known to be
     /// unfenced. Under `continuity`, the optional start of a resource that already runs on the node requires no unfencing.
+    ///
+    /// @param need whether the probe or start is required or optional
     public void unfenceBefore(Action action, Necessity need) {
         if (!unfences || action.node().isEmpty()) return;
         Primitive resource = action.primitive().orElseThrow();
@@ -108,9 +110,9 @@ public final class FencingRequests {
 
     /// Whether an action of this necessity requires unfencing. In Pacemaker even the optional start of a running resource does,
     /// so that the resource is restarted.
-    private boolean asksForUnfencing(Necessity need) {
+    private boolean asksForUnfencing(Necessity necessity) {
         return !situation.inventory().policy().has(Behavior.UNFENCE_WITHOUT_RESTART)
-                || need == Necessity.REQUIRED;
+                || necessity == Necessity.REQUIRED;
     }
 
     /// Unfencing needs a fence device. A remote or guest node also needs its connection resource to be placed. A node that is
@@ -135,15 +137,16 @@ public final class FencingRequests {
                 unfences && stop.primitive().orElseThrow().options().requires().needsUnfencing();
         if (!concerned) return;
         Action unfence = fencing(stop.node().orElseThrow(), ON);
-        // A node must be empty before it is unfenced again. Its resources may leave by live
-        // migration as well as by a stop (LEAVES_FIRST). In Pacemaker they can't migrate
-        // (PULLS_FIRST).
+        // The resource must leave the node before the node is unfenced again. Under `continuity` it
+        // may leave by live migration (LEAVES_FIRST). Under Pacemaker's rules, a required unfencing
+        // turns that migration into a stop and a start (PULLS_FIRST).
         if (situation.inventory().policy().has(Behavior.UNFENCE_WITHOUT_RESTART))
             draft.relate(stop, unfence, OrderFlag.PLAIN, OrderFlag.LEAVES_FIRST);
         else draft.relate(stop, unfence, OrderFlag.PULLS_FIRST);
     }
 
-    /// Orders the resource's stop before unfencing and its start afterwards, on every node where it may run.
+    /// Orders the resource's stop before unfencing and its start afterwards, on every node where it may run. If a
+    /// node's unfencing is required, so is the start on that node (`PULLS_THEN_ON_NODE`).
     public void unfenceBetween(Primitive resource) {
         boolean concerned =
                 unfences

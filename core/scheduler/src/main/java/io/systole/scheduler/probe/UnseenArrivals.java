@@ -22,8 +22,8 @@ import java.util.Optional;
 /// reports that it was stopped there long ago. So these nodes are probed:
 ///
 /// - Each node whose last result for the VM is older than that of a host which the VM may have left unnoticed. That is a
-///   host with only monitor results for the VM, because its earlier history may be lost. If the VM's migrations can
-///   continue after their agent was killed, it is any host.
+///   host with only monitor results for the VM: a host that has lost its history is probed again, so it looks like
+///   that. If the VM's migrations can continue after their agent was killed, it is any host.
 /// - All nodes, if the VM seems stopped and some host has no history of it at all.
 /// - A node on which a start may still be running, although a rewrite has erased its record ([HiddenOperation]).
 final class UnseenArrivals {
@@ -82,8 +82,8 @@ final class UnseenArrivals {
                 && !resource.isConnection();
     }
 
-    /// Returns the hosts without a history of the VM, unless a start or arrival is recorded where the VM is active. These hosts
-    /// may have lost their history, so they are probed even if probes are disabled.
+    /// Returns those [#hostsWithoutHistory] on which the VM may run unnoticed, so that they are probed even if probes are
+    /// disabled. There are none if a start or arrival is recorded where the VM is active, because that shows where it went.
     List<Node> withoutHistory(Primitive resource) {
         if (!appliesTo(resource) || resource.targetRole() == Role.STOPPED || resource.isRemoved())
             return List.of();

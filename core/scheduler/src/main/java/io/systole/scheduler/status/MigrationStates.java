@@ -49,7 +49,7 @@ final class MigrationStates {
                     /* uncheckedOn= */ Optional.empty());
 
     private final SituationBuilder builder;
-    private final OperationHistories status;
+    private final OperationHistories histories;
     private final ProbedMigrations evidence;
     private final MigrationBackoff backoff;
     private final StrayGuests strays;
@@ -57,7 +57,7 @@ final class MigrationStates {
     MigrationStates(
             SituationBuilder builder, OperationHistories status, ProbedMigrations evidence) {
         this.builder = builder;
-        this.status = status;
+        this.histories = status;
         this.evidence = evidence;
         this.strays = new StrayGuests(builder, status, builder.facts);
         this.backoff = new MigrationBackoff(status, builder.inventoryBuilder);
@@ -109,7 +109,8 @@ final class MigrationStates {
                         : List.of();
         var maybeCopying = possiblyCopying(resource).filter(_ -> inDoubt.isEmpty());
         if (maybeCopying.isPresent()) {
-            // A stop anywhere else might hit the arriving guest.
+            // The target of the hidden migration is unknown. So no leftover is stopped, because that
+            // stop might hit the arriving guest.
             activity.leftovers.clear();
             return status(activity, maybeCopying.get(), /* decidesNode= */ true, failedTargets);
         }
@@ -169,13 +170,13 @@ final class MigrationStates {
 
     // ---- After a failed migration.
 
-    /// Applies the conclusions that need the histories of all nodes.
+    /// Updates the resource's leftovers and active nodes with the conclusions that need the histories of all nodes.
     ///
     /// @return the state, if the resource remains in doubt
     private Optional<MigrationState> applyEvidence(Primitive resource) {
         var activity = builder.of(resource);
-        // A node with a failed probe needs a stop, but only after a half-finished migration has
-        // ended.
+        // A node with a failed probe needs a stop, but not while a migration is half done, that is,
+        // `migrate_to` has succeeded and `migrate_from` has no result.
         if (activity.halfDone.isEmpty())
             evidence.failedProbes(resource).forEach(activity.leftovers::addFirst);
         // On a host that is down there is nothing left to stop.
@@ -191,7 +192,8 @@ final class MigrationStates {
                     .flatMap(MigrationConclusion::likelyNode)
                     .ifPresent(node -> assumeActive(resource, node));
         if (resource.options().unmanaged()) {
-            // Nothing will finish its migration. Probes show how far that has come.
+            // The cluster won't finish the migration of an unmanaged resource, so probes must show
+            // how far it has come. A node is probed if it is not in `knownOn`.
             unresolved.ifPresent(it -> it.toProbe().forEach(activity.knownOn::remove));
             activity.halfDone.ifPresent(
                     it -> List.of(it.source(), it.target()).forEach(activity.knownOn::remove));
@@ -346,7 +348,7 @@ final class MigrationStates {
         for (Node host : activity.active)
             if (builder.of(host).isClean()
                     && HiddenOperation.mayBeDeparture(
-                            status.entries(host.name().value(), activity.name()))
+                            histories.entries(host.name().value(), activity.name()))
                     && isWorthAProbe(resource))
                 return Optional.of(
                         new MigrationState.PossiblyCopying(host, cleanNodesExcept(host)));
@@ -372,9 +374,9 @@ final class MigrationStates {
 
     /// Returns a state if a `migrate_from` of the resource is pending.
     private Optional<MigrationState.ArrivingUnprobed> arriving(String name) {
-        for (var attempt : status.migrations(name))
+        for (var attempt : histories.migrations(name))
             if (attempt.isDeparture()
-                    && status.arrivalOf(attempt).filter(HistoryEntry::isPending).isPresent())
+                    && histories.arrivalOf(attempt).filter(HistoryEntry::isPending).isPresent())
                 return attempt.route()
                         .map(it ->
                                 new MigrationState.ArrivingUnprobed(it, attempt.entry().began()));
@@ -383,7 +385,7 @@ final class MigrationStates {
 
     /// Returns a state if a `migrate_to` of the resource is pending on `source`.
     private Optional<MigrationState> copying(String name, Node source) {
-        for (var attempt : status.migrations(name)) {
+        for (var attempt : histories.migrations(name)) {
             boolean isUnderWay =
                     attempt.isDeparture()
                             && attempt.namesBothNodes()
@@ -401,7 +403,7 @@ final class MigrationStates {
 
     /// Whether a recorded migration of the resource has one of these nodes as its source or target.
     private boolean involves(String name, List<Node> nodes) {
-        return status.migrations(name).stream()
+        return histories.migrations(name).stream()
                 .anyMatch(it ->
                         nodes.stream()
                                 .map(node -> node.name().value())

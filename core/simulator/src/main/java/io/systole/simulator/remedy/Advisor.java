@@ -110,14 +110,14 @@ public final class Advisor {
                                         : fixFor(resource, node)));
     }
 
-    /// Returns a fix that brings the resource to the node. If more than a preference is in the way, the fix removes that
-    /// obstacle.
+    /// Returns a fix that brings the resource to the node. If more than a preference is in the way, such as a ban, the fix
+    /// only has to remove that obstacle.
     public Optional<Fix> fixFor(String resource, NodeName node) {
         var allowed = new Goal.MayRunOn(resource, node);
         var there = new Goal.RunsOn(resource, node);
         if (allowed.isMet(plan)) return fix(there);
         Optional<Fix> fix = fix(allowed);
-        // One fix often reaches both goals.
+        // If that fix also moves the resource there, it is advised for this stronger goal.
         return fix.flatMap(it ->
                 simulator.reaches(there, it.remedies()) ? filter.pass(there, it.remedies()) : fix);
     }
@@ -142,13 +142,13 @@ public final class Advisor {
                 .toList();
     }
 
-    /// Returns a key that is equal for held resources whose reasons are of the same types.
+    /// Returns a new [HeldResource#kind]: a key that is equal for held resources whose reasons are of the same types.
     private String reasonKey(HeldResource held) {
         var reasons =
                 plan.why(held.resource()).stream()
                         .flatMap(it -> Cause.reasons(it.causes()).stream());
         var kinds = reasons.map(it -> it.getClass().getSimpleName()).distinct().sorted().toList();
-        // A single type of reason says only that the resource is held, so its old key is kept.
+        // A single type of reason says only that the resource is held, so the kind is kept.
         return kinds.size() > 1 ? String.join(" ", kinds) : held.kind();
     }
 
@@ -255,7 +255,8 @@ public final class Advisor {
                 isRemoved || direct.stream().anyMatch(Reason.Disabled.class::isInstance);
         if (shouldStop && !outcome.after().isEmpty()) return Optional.of(new Goal.Stopped(name));
         if (isRemoved) return Optional.empty();
-        // The resource runs, but some node lacks a declared capacity.
+        // The resource runs, but is kept off a node that lacks a utilization attribute, and so
+        // counts as full. The goal is that the resource can go where it is preferred.
         if (outcome.healthy()
                 && outcome.before().stream().noneMatch(plan::isDrained)
                 && Cause.reasons(why.causes()).stream()
@@ -265,6 +266,7 @@ public final class Advisor {
         for (NodeName node : outcome.before())
             if (outcome.after().contains(node) && shouldLeave(why, node))
                 return Optional.of(new Goal.Leaves(name, node));
+        // For a clone, the goal is one more running instance than the plan has.
         if (!outcome.healthy())
             return Optional.of(new Goal.Runs(name, Goal.Runs.count(instances) + 1));
         if (outcome.role() == Role.UNPROMOTED

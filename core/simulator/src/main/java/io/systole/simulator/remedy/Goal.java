@@ -119,7 +119,9 @@ public sealed interface Goal {
         };
     }
 
-    /// Whether a requested move would override this reason: the reason is a finite score, or a remark that is no ban.
+    /// Whether a requested move would succeed despite this reason. That is so for a finite preference. It is also so for
+    /// the last four reasons below, which exclude no node: they only point out a setting that has less effect than people
+    /// expect, such as a location that names an unknown node.
     private static boolean yieldsToMove(Reason reason) {
         return switch (reason) {
             case Reason.Outweighed it -> !it.otherScore().isInfinity();
