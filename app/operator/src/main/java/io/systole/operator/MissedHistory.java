@@ -106,11 +106,13 @@ final class MissedHistory {
             Optional<NodeName> name = thisHost.name();
             if (name.isEmpty()) return;
             Map<NodeName, Peer> others = peers.others(name.get());
-            boolean works = true;
+            boolean allAnswered = true;
             if (self.isPresent())
                 for (var other : others.entrySet())
-                    works &= fillGapsFrom(self.get(), other.getKey(), other.getValue(), isLast);
-            if (!isLast || !works) return;
+                    allAnswered &= fillGapsFrom(self.get(), other.getKey(), other.getValue(), isLast);
+            if (!isLast || !allAnswered) return;
+            // No request has failed. A gap is still reported if there was no host to ask. The time
+            // before this journal began is only requested, and does not count as a gap here.
             List<JournalGap> gaps = others.isEmpty() ? journal.gaps() : List.of();
             if (gaps.isEmpty())
                 failures.reportRecovery("The search for missing history works again.");

@@ -155,8 +155,9 @@ final class ReplanningLoop {
         if (withRoom.isPresent()) return withRoom.get();
         for (List<Hold> holds : migrations.forUrgentWork()) {
             // The new plan must cost no more and begin no other migration. It must also keep all
-            // urgent work, unless a shutdown is delayed on purpose (`delaysShutdown`). That is so
-            // if the only other urgent work is repeated monitors, which take seconds.
+            // urgent work, with one exception (`delaysShutdown`). A shutdown is urgent work, too,
+            // and drops out of the plan if the migrations off its host are postponed. That is
+            // accepted if they wait only for repeated monitors, which take seconds.
             Result postponed =
                     runRounds(planning.apply(plan.holds().with(holds, /* moreBans= */ List.of())));
             if (postponed.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 
 /// A VM of the cluster whose definition `systole edit` changes or synchronizes.
 ///
+/// @param guest the VM's resource with its agent's parameters, whether or not the VM runs
 /// @param host  the host on which it runs, if any
 /// @param home  `host`, or the local host if the VM does not run
 /// @param notes the state of its definition as the CIB records it; edits that took effect at a start are left out
@@ -68,6 +69,8 @@ record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, Definit
 
     /// Returns libvirt's XML of the domain on the VM's host; empty if the VM does not run, libvirt does not know it, or its
     /// kind does not support `edit --from-guest` (`ADOPTED_DEVICES`).
+    ///
+    /// @param verb `DUMP_LIVE` for the domain as it runs, or `DUMP` for the XML with which libvirt would start it
     Optional<Definition> dump(TargetHosts hosts, Verb verb, String domain) {
         return host.filter(_ -> guest.kind().has(GuestCapability.ADOPTED_DEVICES))
                 .map(it -> hosts.attempt(it, new Call(verb, domain)))

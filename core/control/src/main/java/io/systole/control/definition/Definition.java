@@ -44,7 +44,8 @@ public record Definition(
     /// The [#LIBVIRT_FILES], and the files by which `xendomains` starts guests.
     public static final String HYPERVISOR_FILES = LIBVIRT_FILES + "|/etc/xen/auto/.*";
 
-    /// The format of a definition, with the resource agent that reads it.
+    /// The format of a definition, with the resource agent that reads it. Unlike a [GuestKind], it does not tell QEMU
+    /// from Xen under libvirt.
     public enum Kind {
         LIBVIRT(
                 "VirtualDomain",
@@ -92,7 +93,7 @@ public record Definition(
         public final String usualDirectory;
         public final String extension;
 
-        /// How a host lists a definition of this kind.
+        /// The fact by which a host reports that it has a definition in this format, when it lists its domains.
         public final DomainFact.Fact listedAs;
 
         Kind(
@@ -136,7 +137,8 @@ public record Definition(
             return bridge;
         }
 
-        /// Returns what the hypervisor can do with such a definition: validate it, and remove its own one.
+        /// Returns the calls to a host that only some formats support. libvirt can check a definition against its schema
+        /// (`VALIDATE`), and can remove the definition that it keeps itself for a domain (`UNDEFINE`).
         public List<Verb> verbs() {
             return List.of();
         }

@@ -13,7 +13,7 @@ import io.systole.scheduler.placement.Placements;
 
 /// Adds the node preferences of colocated resources to the scores of one resource, the *target*. For example, if web is
 /// colocated with db and prefers node1, db gains points on node1. The weaker the colocations on the path to the target, the
-/// less a preference counts. A node that can't be used counts as banned by the dependent.
+/// less a preference counts. A node that can't run resources counts as a preference of -INFINITY.
 ///
 /// This class starts the walks along the colocations, and [PreferencePropagation] carries them out.
 public final class DependentPreferences {
@@ -56,7 +56,8 @@ public final class DependentPreferences {
                 .add(colocation.primary(), colocation, scores, /* factor= */ 1, IfNoNodeLeft.KEEP);
     }
 
-    /// As {@link #addDependent}, but ignores paths through the target itself.
+    /// As {@link #addDependent}, but ignores chains of colocations that lead back through the target. It serves to choose
+    /// the instances to promote: the target is then the clone, and the dependent is colocated with its promoted role.
     public NodeScores addDependentAvoidingTarget(
             Resource target,
             Colocation colocation,

@@ -58,7 +58,8 @@ final class DriftSearch {
     }
 
     void run() {
-        // The parameters of a bundle's connection depend on placement, so they are compared later.
+        // These are failures of bundles' connections. The address of the container's host is one of
+        // their parameters, so only placement will show whether those have changed since.
         for (DeferredFailure check : situation.deferredFailures()) {
             deferredComparisons.add(
                     new DeferredComparison.OfFailure(
@@ -167,8 +168,8 @@ final class DriftSearch {
         };
     }
 
-    /// Returns the entry's differences. If the parameters depend on where a bundle's container is placed, records a
-    /// [DeferredComparison] instead, and returns none.
+    /// Returns the entry's differences, as [ReloadOrRestart] judges them. If the parameters depend on where a bundle's
+    /// container is placed, records a [DeferredComparison] instead, and returns none.
     ///
     /// @param rescheduled the operation must be run again although nothing has changed, for example because its failure has
     ///     expired

@@ -16,8 +16,8 @@ import java.util.Optional;
 
 /// Decides whether a resource moves, and whether it can migrate live.
 ///
-/// As in Pacemaker, a changed resource definition does not prevent a live migration. The state of the target prevents it only if
-/// the target is unclean.
+/// As in Pacemaker, changed parameters alone do not prevent a live migration. They do if [Drift] finds that they may name
+/// another guest, and so does a change of the agent. The state of the target prevents it only if the target is unclean.
 public final class MigrationDecision {
     private final Situation situation;
     private final Assignment assignment;
@@ -88,7 +88,8 @@ public final class MigrationDecision {
                 && activity.halfDone().isEmpty();
     }
 
-    /// Whether live migration is given up because the source node shuts down. Called only if the history forbids migration.
+    /// Whether a resource that is marked as not migratable counts as given up. `continuity` sets that mark when migrations
+    /// keep failing while the source shuts down, so that the resource is stopped instead.
     private boolean isGivenUp(Node from) {
         return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && situation.of(from).shuttingDown();

@@ -12,7 +12,7 @@ public enum InterruptionCause {
     NO_QUORUM,
     /// A dependency is down and can't come up.
     DEPENDENCY_DOWN,
-    /// A dependency was down, and boots now.
+    /// A dependency was down and boots now, and the resource is restarted after it.
     DEPENDENCY_STARTS,
     /// A dependency can't come up on the node to which the resource should go.
     TARGET_UNSERVED,
@@ -53,8 +53,8 @@ public enum InterruptionCause {
                 .contains(this);
     }
 
-    /// Whether the interruption is needless: a dependency can't start, or not yet, but the resource could keep running on its
-    /// node without it.
+    /// Whether the interruption is needless: a dependency can't start, or is in doubt, but the resource could keep running
+    /// on its node without it. A dependant has the cause of the dependency that interrupts it, so `IN_DOUBT` belongs here.
     boolean canKeepRunningWithoutDependency() {
         return this == TARGET_UNSERVED || this == RUNS_WITHOUT || this == IN_DOUBT;
     }
@@ -64,7 +64,8 @@ public enum InterruptionCause {
         return this == IN_DOUBT || this == START_UNFINISHED;
     }
 
-    /// Whether the interruption was requested. The request covers the interruption of all dependants, too.
+    /// Whether the interruption was requested. The request covers the interruption of all dependants, too. The
+    /// configuration counts as a request: for example, a lower `priority` allows a resource to be `DISPLACED`.
     public boolean isRequested() {
         return switch (this) {
             case DISABLED,

@@ -86,7 +86,8 @@ public record ResourceActivity(
                 : Optional.empty();
     }
 
-    /// Returns the node on which the resource must be in this transition to avoid an interruption. Afterwards it may migrate on.
+    /// Returns the node to which the state of a migration binds the resource in this transition, whatever its scores are.
+    /// For example, a half done migration must end on its target to avoid an interruption. Afterwards it may migrate on.
     public Optional<Node> requiredNode() {
         return migrations.decidesNode() ? migration().node() : Optional.empty();
     }

@@ -127,7 +127,8 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
     }
 
     /// Updates the outages from the later transitions: corrects where each resource ends up, and adds the resources that stop
-    /// later for good. The outages of clone instances stay unchanged, because instance numbers change from plan to plan.
+    /// later for good. The outages of clone instances stay unchanged: their keys have an instance number, which changes
+    /// from plan to plan, and so never match `end.id()`, which has none.
     private static void applyLaterPlans(
             NodeName host, TransitionForecast forecast, Map<String, Outage> outages) {
         var later = new HashMap<String, Outage>();
@@ -138,8 +139,7 @@ public record LossSimulation(List<Outage> outages, List<EventImpact.Unpromoted> 
         Schedule last = forecast.last();
         for (PrimitiveState end : last.explanation().observation().primitives()) {
             // In a simulation a lost remote node is back as soon as it has been fenced. Its
-            // connection
-            // and the resources that run on it again must not count as recovered.
+            // connection and the resources that run on it again must not count as recovered.
             if (host.isSame(end.id()) || end.nodes().contains(host)) continue;
             Optional<NodeName> node = end.nodes().stream().findFirst();
             // A resource is not recovered if it is unmanaged, or if the cluster never becomes idle.
