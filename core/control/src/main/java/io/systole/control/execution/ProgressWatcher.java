@@ -27,7 +27,8 @@ public final class ProgressWatcher {
     private final OperatedCluster cluster;
     private final Consumer<Event> listener;
 
-    /// The resources and hosts whose events are reported. It grows as events are passed to it.
+    /// The resources and hosts whose events are reported. `follow` tests an event, and adds a resource that comes to or
+    /// leaves one of these hosts.
     private final RequestScope scope = new RequestScope();
 
     private final Map<String, FailedCheck> failedChecks = new LinkedHashMap<>();
@@ -88,7 +89,8 @@ public final class ProgressWatcher {
         }
     }
 
-    /// Like [#until], but also waits for the checks of the VMs that have moved. A Xen guest is checked only by its first monitor.
+    /// Like [#until], but also waits until the VMs in the scope that have a service check or `migration-check` are
+    /// settled. The check of a Xen guest that has moved runs only with its first monitor on the new host.
     public Progress untilChecked(Function<ClusterView, Progress> goal, Instant deadline)
             throws InterruptedException {
         return until(

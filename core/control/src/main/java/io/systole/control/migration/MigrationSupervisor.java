@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// This class finds the migrations in the CIB. An [OutgoingMigration] steers each one that leaves the host, and
 /// [LocalMigrationReports] passes the results to the scheduler. See "Aborting a migration" in ARCHITECTURE.md.
 public final class MigrationSupervisor {
-    /// How long an abort counts towards the limit in [AbortPolicy].
+    /// How long an abort is remembered. [AbortPolicy] limits how often the work for one resource may abort a VM's
+    /// migration, so that a resource that keeps failing can't keep a drain from finishing.
     private static final Duration ABORT_WINDOW = Duration.ofHours(1);
 
     /// A migration that was aborted in favour of urgent work.
@@ -150,7 +151,7 @@ public final class MigrationSupervisor {
     }
 
     /// Begins to supervise the new `migrate_to` operations, and drops those that have ended. A migration whose record the
-    /// DC has erased while it runs stays supervised.
+    /// DC has erased while it runs (`isHidden`) stays supervised.
     private void followDepartures(List<RecordedMigration> pending, Snapshot now) {
         var running = new HashSet<String>();
         pending.forEach(it -> running.add(it.transitionKey()));
@@ -169,8 +170,10 @@ public final class MigrationSupervisor {
     private void supervise(RecordedMigration operation, Snapshot now) {
         var migration = now.observe().runningMigration(operation.resource());
         if (migration.isEmpty()) return;
-        Snapshot before = last == null ? now : last;
+        Snapshot beforeMigration = last == null ? now : last;
         Hypervisor.Guest guest = guest(operation, now);
+        // Not every hypervisor estimates the end of the migration: `xl` does so only for its first
+        // pass over the guest's memory.
         boolean estimatesEnd =
                 now.observe()
                         .guestKind(operation.resource())
@@ -181,7 +184,7 @@ public final class MigrationSupervisor {
                 new OutgoingMigration(
                         operation,
                         migration.get(),
-                        before,
+                        beforeMigration,
                         guest,
                         estimatesEnd,
                         hypervisor,

@@ -95,12 +95,14 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
             NodeName host = hidden.get().host();
             Optional<GuestKind> kind =
                     cluster.observe().guestKind(vm).filter(it -> it.has(GuestCapability.ABORT));
-            // Without a record, systoled can abort a migration only if its source is the DC, which
-            // `mayBeHiddenOn` tests. Elsewhere the operator must do it.
+            // If the source is the DC (`mayBeHiddenOn`), it may have erased the record itself and
+            // still wait for the result, so systoled keeps supervising the migration. Otherwise the
+            // DC has changed and waits for nothing, and only the operator can end the migration.
             if (kind.isPresent() && !AbortPolicy.mayBeHiddenOn(host, vm, document))
                 return Optional.of(
                         "The new DC can't see whether %s is migrating. If it is, end that %s."
                                 .formatted(vm, kind.get().tool().abortAdvice(host)));
+            // Judge by the VM and its host, because this migration has no record.
             obstacle =
                     cluster.observe()
                             .abortObstacle(vm, host)

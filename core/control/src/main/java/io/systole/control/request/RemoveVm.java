@@ -20,10 +20,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The request for the first step of `systole remove`. It begins a [ResourceRelease], which leaves the guest running. With
-/// `isStopping` it stops the VM instead, but not the VM's dependants. The VM is stopped while it is still configured, because the
-/// stop of a removed resource has only the default timeout. `RemoveCommand` takes the later steps, such as erasing
-/// histories.
+/// The request for the first step of `systole remove`. `RemoveCommand` takes the later steps, such as erasing histories.
+///
+/// It begins a [ResourceRelease], which takes the VM out of the configuration at once and leaves the guest running. With
+/// `isStopping` it only stops the VM, detached from its dependants so that they keep running. The VM stays configured until
+/// it has stopped, because the stop of a removed resource has only the default timeout.
 public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
     @Override
     public List<String> resources() {
@@ -134,6 +135,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
         return isStopping;
     }
 
+    /// A VM that is still configured is being stopped for `isStopping`, so the progress is that of its stop.
     @Override
     public Progress progress(ClusterView view) {
         return ResourceSettings.find(view.document(), vm).isPresent()

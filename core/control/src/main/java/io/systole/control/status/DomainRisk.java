@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Lowers the [Protection] of a cluster for risks that only the hypervisors report: leftover domains and findings about VMs.
+/// Adds to the [Protection], the verdict at the top of `systole status`, the risks that the CIB does not show: leftover
+/// domains, findings about VMs, and guests whose disks could change unnoticed.
 public final class DomainRisk {
     private DomainRisk() {}
 
@@ -56,7 +57,7 @@ public final class DomainRisk {
                 .map(it -> Protection.of(Level.AT_RISK, it.describe(), it.advice()));
     }
 
-    /// Returns a clause about the guests whose disks no `systoled` watches, if there are any.
+    /// Returns a clause for the verdict's list of what is unknown, if there are guests whose disks no `systoled` watches.
     static Optional<String> unwatched(Snapshot cluster) {
         var reports = cluster.reports();
         Stream<NodeName> silent =
@@ -82,11 +83,12 @@ public final class DomainRisk {
     }
 
     private static boolean runsWatchableGuest(Snapshot cluster, NodeName host) {
-        return PrecheckPolicy.local(PrecheckPolicy.defined(cluster, host), cluster, host).stream()
+        var vmsWithDefinition = PrecheckPolicy.defined(cluster, host);
+        return PrecheckPolicy.local(vmsWithDefinition, cluster, host).stream()
                 .anyMatch(it -> it.kind().has(GuestCapability.CHANGED_DEVICES));
     }
 
-    /// Returns a clause about the running guests whose hypervisor Systole can't ask for their disks, if there are any.
+    /// Like [#unwatched], but for the running guests whose hypervisor Systole can't ask for their disks.
     static Optional<String> unwatchable(Snapshot cluster) {
         List<String> vms =
                 cluster.observe().primitives().stream()
@@ -105,8 +107,8 @@ public final class DomainRisk {
                                 .formatted(NameList.and(vms)));
     }
 
-    /// Whether the only reason that the status's [Protection] gives is a leftover domain, a stray guest, a VM finding or a
-    /// failed check. `doctor` then adds no finding about the protection as a whole.
+    /// Whether the only reason that the status's [Protection] gives is a leftover domain (`troubles`), a stray guest, a VM
+    /// finding or a failed check. `doctor` then adds no finding about the protection as a whole.
     public static boolean isOnlyRisk(ClusterStatus status) {
         return Stream.of(
                         status.troubles().stream().map(DomainRisk::reason),

@@ -34,9 +34,9 @@ public final class CauseOutline {
                         .filter(it -> lines.get(it + 1).depth() <= lines.get(it).depth())
                         .findFirst()
                         .orElse(last);
-        // The first line and the first leaf are always kept. Of the others, facts come before mere
-        // links, lines near the top of the tree before deeper ones, and later lines before earlier
-        // ones.
+        // The first line and the first leaf are always kept. Links, which only connect the line
+        // above with those below, are dropped first. Apart from that, lines near the top of the
+        // tree are preferred to deeper ones, and later lines to earlier ones.
         var byImportance =
                 IntStream.iterate(last, it -> it > 0, it -> it - 1)
                         .boxed()

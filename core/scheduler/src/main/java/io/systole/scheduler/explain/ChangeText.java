@@ -5,13 +5,15 @@ import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.scheduler.explain.ResourceChange.Verb;
 
-/// Renders the [Outcome] of a resource as an English sentence or clause.
+/// Renders the [Outcome] of a resource as an English sentence or clause. An outcome has the nodes on which the resource is
+/// active `before` and `after` the plan, and the planned `change`. Its `clause()` is the name followed by [#predicate].
 final class ChangeText {
     private ChangeText() {}
 
     /// Returns a whole sentence, such as "web migrates live from xen1 to xen2: it keeps running."
     static String render(Outcome outcome) {
-        // An instance of an anonymous clone that stays stopped has no name of its own in messages.
+        // An instance of an anonymous clone has no name of its own in messages, so its name differs
+        // from its id, `resource()`. If it stays stopped, no node identifies it either.
         if (outcome.change().isEmpty()
                 && outcome.before().isEmpty()
                 && !outcome.name().equals(outcome.resource()))
@@ -38,7 +40,8 @@ final class ChangeText {
                     + (outcome.role() == Role.UNPROMOTED ? ", and is not promoted" : "");
         }
         Phrase phrase = phrase(outcome.change().get());
-        // A resource that is active on several nodes is stopped on all of them.
+        // A resource that is active on several nodes is stopped on all of them (`disturbed`), and
+        // runs again after the plan (`healthy`).
         if (outcome.before().size() > 1
                 && outcome.disturbed()
                 && outcome.healthy()

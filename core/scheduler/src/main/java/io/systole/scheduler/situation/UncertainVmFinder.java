@@ -64,13 +64,14 @@ public final class UncertainVmFinder {
         var activity = situation.of(vm);
         MigrationState state = activity.migration();
         List<Node> hosts = reports.stream().map(RunningReport::host).toList();
-        boolean isHidden = reports.stream().anyMatch(it -> it.fact().isHidden());
+        boolean isHiddenFromAgent = reports.stream().anyMatch(it -> it.fact().isHidden());
+        boolean isMigrating = state.route().isPresent();
         // Reports from several hosts always mean a stray guest. A single report is explained if the
         // VM is migrating or in doubt, or if the histories show it there and its agent can see it.
         boolean isExplained =
-                state.route().isPresent()
+                isMigrating
                         || state.isInDoubt()
-                        || (!isHidden && activity.active().containsAll(hosts));
+                        || (!isHiddenFromAgent && activity.active().containsAll(hosts));
         if (hosts.size() == 1 && isExplained && !(state instanceof MigrationState.Stray))
             return Optional.empty();
         // If the histories show the VM on another host, it runs twice. But nothing monitors a VM in
@@ -91,7 +92,7 @@ public final class UncertainVmFinder {
                         vm.id(),
                         hosts.stream().map(Node::name).toList(),
                         alsoRunsOn,
-                        isHidden,
+                        isHiddenFromAgent,
                         stopCommand));
     }
 
@@ -206,7 +207,8 @@ public final class UncertainVmFinder {
                 /* endsByItself= */ true);
     }
 
-    /// Describes a VM that keeps running although its agent can't confirm its changed parameters.
+    /// Describes a VM that keeps running although its agent can't confirm its changed parameters. A clean-up would erase
+    /// the only evidence that the VM runs, so the remedy advises against one.
     private UncertainVm unconfirmedChange(InconclusiveChange doubt, Node node) {
         String repair = "correct the parameters or the file they name";
         return uncertainVm(

@@ -49,8 +49,8 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
                         .filter(it -> !activity.failed && !builder.of(it).isLost())
                         .filter(it -> unexplained.stream().noneMatch(report -> report.host() == it))
                         .findFirst();
-        // A finding ties the VM to its host. So a healthy VM gets none if one of the hosts involved
-        // can't wait, because it is being evacuated or has passed its shutdown deadline.
+        // With a finding the VM is neither stopped nor moved. So a healthy VM gets none if one of
+        // the hosts involved can't wait: it is being evacuated or has passed its shutdown deadline.
         if (healthyHost.isPresent()
                 && !Stream.concat(healthyHost.stream(), reports.stream().map(RunningReport::host))
                         .allMatch(facts::canWait)) return Optional.empty();
@@ -93,6 +93,7 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
         MigrationState state = known.state();
         if (state.isInDoubt()) return !(state instanceof MigrationState.Unseen);
         boolean isUnderWay = state.route().isPresent();
+        // A migration that will be finished decides the VM's node, whatever the scores are.
         return isUnderWay && known.decidesNode();
     }
 

@@ -59,7 +59,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     private final RemoteServer server;
     private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
     private final Thread listening = Thread.ofVirtual().unstarted(this::listen);
-    private final DaemonReportsCache reports = new DaemonReportsCache();
+    private final DaemonReportsCache reportsCache = new DaemonReportsCache();
 
     /// Why the last request to repeat the prechecks failed, if it did. [#prechecks] reports it with the older results.
     private volatile Optional<String> repetitionError = Optional.empty();
@@ -279,7 +279,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
                 : new Reported.Known<>(answer.history());
     }
 
-    // ---- Votes.
+    // ---- Votes and the hosts' reports.
 
     /// Returns empty for an older server, which does not report votes.
     @Override
@@ -296,7 +296,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     @Override
     public DaemonReports reports() {
         try {
-            return reports.of(
+            return reportsCache.of(
                     this,
                     Instant.now(),
                     () -> DaemonReports.ofHosts(prechecks(), reportAttributes(), failures()));
@@ -332,7 +332,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         return server.get("/v1/state", State.class).failures();
     }
 
-    // ---- Migrations.
+    // ---- Migrations and maintenance runs.
 
     /// Reports the prechecks as unreadable if the server is too old to know them.
     @Override
@@ -360,6 +360,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         }
     }
 
+    /// Takes, renews or releases the lease by which the command of a maintenance run shows that it is still running.
     @Override
     public boolean leaseRun(boolean isHeld) {
         try {
@@ -368,7 +369,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         } catch (RemoteException e) {
             return false;
         } finally {
-            reports.clear();
+            reportsCache.clear();
         }
     }
 
@@ -380,7 +381,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         } catch (RemoteException failure) {
             repetitionError = Optional.of(error(failure));
         }
-        reports.clear();
+        reportsCache.clear();
     }
 
     @Override
