@@ -50,6 +50,9 @@ final class SimulatedAgents {
     private final Predicate<NodeName> isUp;
     private final List<NodeName> remoteNodes;
     private final long seed;
+
+    /// Simulates the script `check-guest`, which an agent runs to test the service in its guest. The script may prolong a
+    /// call (`delay`), and fail it (`run` returns false).
     private final SimulatedServices services;
 
     /// Resources whose monitors fail until they are started again.

@@ -56,6 +56,8 @@ final class FencingExecution {
                     case Reported.Unknown(_) ->
                             it -> !it.at().isBefore(began.truncatedTo(ChronoUnit.SECONDS));
                 };
+        // Until this block ends, the operator's reason is noted in the CIB, and Ctrl-C prints
+        // MEANWHILE.
         try (var _ = new FencingNote(cluster, host, options.reason.given());
                 var _ = new InterruptMessage(MEANWHILE)) {
             execution.print("%s is being fenced.".formatted(host));

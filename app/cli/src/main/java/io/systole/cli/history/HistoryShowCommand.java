@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /// `systole history show N`: shows one past decision of the scheduler in detail. It changes nothing.
+///
+/// N is the version of the CIB in which a decision or a host event first showed, so it may match several, or only a host
+/// event. A recovery is shown together with the events of the lost host, from its loss to its return.
 final class HistoryShowCommand extends ClusterCommand {
     private final Value<String> number =
             options.positional(

@@ -37,7 +37,8 @@ public final class NewOperationFinder {
     private record Kind(
             NodeName host, String resource, TaskName task, String interval, boolean hasFailed) {}
 
-    /// The signatures of the latest results of each kind, the oldest first.
+    /// The signatures of the latest results of each kind, the oldest first. A signature identifies a result by its
+    /// `transition-magic` and its time, and does not include the id of its entry.
     private final Map<Kind, LinkedHashSet<String>> known = new HashMap<>();
 
     /// The elements seen last, to skip them: most of a CIB stays the same from one change to the next.
@@ -50,7 +51,8 @@ public final class NewOperationFinder {
     /// Remembers all operations of the first CIB, and returns them.
     public List<PastOperation> start(Element document, Instant at) {
         List<PastOperation> all = advance(document);
-        // The oldest come first, so the newest of each host remains.
+        // The oldest come first, so the newest of each host remains. A time after `at` is ignored:
+        // as a limit, it would hide the new operations that end before it.
         for (PastOperation operation : all)
             if (!operation.began().isAfter(at))
                 oldUntil.put(operation.host(), operation.began().minus(ROUNDING));

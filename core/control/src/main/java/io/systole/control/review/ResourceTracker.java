@@ -17,6 +17,10 @@ import java.util.stream.Stream;
 ///
 /// The tracker is a state machine: the resource has never run, is up on a host, is up but overlooked by the cluster, or is
 /// down. An interruption is open while the resource is down, and is passed on when it is up again.
+///
+/// A plan has an *assessment* for each resource that it interrupts: the cause, and whether a replay of the input under
+/// `continuity` avoids the interruption. An interruption that is known only from a plan is *confirmed* once a later input
+/// proves it. Its `Accuracy` says whether the real length is exactly, at most or at least the reported one.
 final class ResourceTracker {
     /// The change from one input to the next.
     ///

@@ -110,7 +110,8 @@ public record ServiceCheck(String spec, Duration timeout) {
         return withStart(changed, vm, present, timeout.plus(START_RESERVE));
     }
 
-    /// Stores the [#DIGEST] if the VM runs, and has no earlier change that awaits a restart.
+    /// Stores the [#DIGEST] if the VM runs, unless `on-change=keep` has kept it running through an earlier change of its
+    /// parameters. That change still awaits a restart, which the digest would hide.
     private static Element withDigest(Snapshot before, Element changed, String vm) {
         return before.observe().primitives().stream()
                 .filter(it -> it.id().equals(vm) && !it.keptAfterChange())
@@ -145,6 +146,8 @@ public record ServiceCheck(String spec, Duration timeout) {
         String id = CibValues.unusedIds(document).apply(vm + "-start-for-check");
         Element newStart = Element.of("op", "id", id, "name", "start", "interval", "0s");
         boolean isLongEnough = present.compareTo(needed) >= 0;
+        // `TreeEdit.child` changes the first matching child, or else changes and adds its third
+        // argument. So `start` is `newStart` only if no start operation was found.
         return ResourceSettings.changing(
                 document,
                 vm,

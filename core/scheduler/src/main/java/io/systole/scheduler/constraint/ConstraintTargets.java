@@ -80,7 +80,8 @@ final class ConstraintTargets {
         return resources.containsKey(id) || !membersOf(id).isEmpty();
     }
 
-    /// Replaces templates and tags in sets by their members. Returns the sets unchanged if any id is unknown.
+    /// Replaces templates and tags in sets by their members. If any id is unknown, nothing is replaced: the caller then
+    /// meets the templates and tags as further ids for which [#find] has no resource.
     List<ResourceSet> expand(List<ResourceSet> sets) {
         for (ResourceSet set : sets)
             for (String member : set.members()) if (!isKnown(member)) return sets;

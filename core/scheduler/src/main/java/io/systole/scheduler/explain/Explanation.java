@@ -160,8 +160,10 @@ public final class Explanation {
     private Why why(Primitive primitive) {
         var search = new CauseSearch(decided());
         var causes = new ArrayList<>(search.of(primitive));
+        // Add what the change has to wait for, such as a fencing.
         causes.addAll(search.delays(primitive));
         addChangedParameters(primitive, causes);
+        // Add why it gets a node although something seems to forbid that, such as its failures.
         causes.addAll(new ApparentObstacles(decided()).of(primitive));
         for (UnconfirmedFailure failure : situation.unconfirmedFailures())
             if (failure.resource() == primitive
@@ -181,7 +183,8 @@ public final class Explanation {
     }
 
     /// Under `on-change=keep` a monitor looks for the resource with its changed parameters. If the monitor has not found
-    /// it, that is the first thing to say, unless the monitor is due again.
+    /// it, that is the first thing to say, unless the monitor is due again. Otherwise a last cause says that the new
+    /// parameters seem to name another guest (`isReplaced`), or that the resource keeps running while the monitor is due.
     private void addChangedParameters(Primitive primitive, List<Cause> causes) {
         var inconclusive =
                 situation

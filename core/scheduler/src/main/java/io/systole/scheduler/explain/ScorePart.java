@@ -57,9 +57,11 @@ public record ScorePart(Kind kind, String by, Score points) {
     public String name() {
         if (by.equals(HEALTH)) return "node health";
         if (kind == Kind.PARTNER && by.equals(GROUP)) return "score of a later member of the group";
+        // For these two kinds, `by` already describes the reason in words.
         if (kind == Kind.MIGRATION || kind == Kind.HOLD) return by;
         if (isLeftByCommand())
             return "location '%s', which a move, ban or pin has left".formatted(by);
+        // For INSTANCE and ROLE, `by` is only a label, such as `collective_limit_reached`.
         if (by.isEmpty() || kind == Kind.INSTANCE || kind == Kind.ROLE) return kind.words;
         return by.startsWith("#")
                 ? kind.words + " (" + by.substring(1).replace('-', ' ') + ")"

@@ -25,7 +25,8 @@ record ConstraintGuard(
                 || overridesProgram(simulated);
     }
 
-    /// Whether a ban or an attribute-based location has disappeared, although the remedies may not lift it.
+    /// Whether a ban or an attribute-based location has disappeared, although the remedies may not lift it. `locations()`
+    /// lists only these two kinds.
     private boolean liftsOtherBan(ConstraintEffects simulated) {
         Set<List<Object>> kept =
                 simulated.locations().stream()
@@ -65,8 +66,8 @@ record ConstraintGuard(
     }
 
     /// Whether the remedies are allowed to make this ban or location disappear. An administrator's constraint may be
-    /// changed or expire. A program's ends only by a repair, except that a health agent may be exempted from the health
-    /// ban.
+    /// changed, or expire while a remedy waits (`Change.Later`). One that depends on a node attribute or on health ends
+    /// only by a repair, except that a health agent may be exempted from the health ban. DRBD's is never lifted.
     private boolean mayLift(ConstraintEffects.Located location) {
         return switch (location.source()) {
             case ADMINISTRATOR ->

@@ -72,8 +72,8 @@ final class FixSearch {
                 .count();
     }
 
-    /// Ranks a step by its harm. All harms up to `RELAXATION` rank the same, so that the number of interruptions decides among
-    /// them: a setting that interrupts nothing beats a move that interrupts a resource.
+    /// Ranks a step by its harm. The three mildest harms (`NONE`, `SETTING`, `RELAXATION`) rank the same, so that the
+    /// number of interruptions decides: a setting that interrupts nothing beats a move that interrupts a resource.
     private static Remedy.Harm tier(List<Remedy> step) {
         return Collections.max(List.of(step.getFirst().harm(), Remedy.Harm.RELAXATION));
     }
@@ -82,7 +82,8 @@ final class FixSearch {
     /// repair.
     private List<List<Remedy>> steps() {
         var steps = new LinkedHashMap<Object, List<Remedy>>();
-        // Remedies with an equal key form one step. A remedy whose key is its own `Change` stands
+        // `Remedy.step()` is a key that remedies share if they are advised together, such as one
+        // setting for several resources. Any other remedy has its own `Change` as key, and stands
         // alone. Of those, only MOST_ALIKE with the same class of change and harm are tried.
         var alike = new HashMap<Object, Integer>();
         for (Remedy remedy : proposed(simulator.original())) {

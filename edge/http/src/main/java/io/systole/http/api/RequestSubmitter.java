@@ -69,19 +69,13 @@ final class RequestSubmitter {
             return executor.work(planning);
         }
 
-        /// Throws a [Refusal] if the plan interrupts a resource or overrides a pin without the caller's consent. Otherwise
-        /// returns false, which means that nobody was prompted.
+        /// Throws a [Refusal] if the plan interrupts a resource or overrides a pin without the caller's consent. A caller
+        /// that accepts outages also accepts overridden pins. The result is always false: nobody was prompted.
         @Override
         public boolean getConsent(ChangePlan plan, List<String> toInterrupt) {
             boolean isAccepted = outages == Outages.ACCEPTED;
             List<String> withoutConsent =
-                    toInterrupt.stream()
-                            .filter(it ->
-                                    !isAccepted
-                                            || acceptedNames
-                                                    .filter(names -> !names.contains(it))
-                                                    .isPresent())
-                            .toList();
+                    toInterrupt.stream().filter(it -> !acceptsOutageOf(it)).toList();
             if (isAccepted && withoutConsent.isEmpty()) return false;
             // Name the outages without consent. If there are none, the caller has accepted no harm
             // at all, so an overridden pin is refused, too.
@@ -94,6 +88,11 @@ final class RequestSubmitter {
             String sentences = harm.collect(Collectors.joining(" "));
             if (sentences.isEmpty()) return false;
             throw Refusal.wouldInterrupt(sentences);
+        }
+
+        private boolean acceptsOutageOf(String resource) {
+            return outages == Outages.ACCEPTED
+                    && acceptedNames.map(names -> names.contains(resource)).orElse(true);
         }
     }
 
