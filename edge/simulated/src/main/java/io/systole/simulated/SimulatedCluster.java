@@ -69,7 +69,10 @@ public final class SimulatedCluster implements Cluster {
     private final ActualResources running;
 
     private final ConfiguredResources resources;
+
+    /// The migrations that libvirt continues after their resource agent was killed.
     private final OrphanedMigrations orphans;
+
     private final SimulatedAgents agents;
 
     private final SimulatedController controller;
@@ -78,14 +81,17 @@ public final class SimulatedCluster implements Cluster {
     private final SimulatedMembership membership;
     private final ResourceFaults resourceFaults;
 
+    /// Whether the command that drives a maintenance run is alive. It holds a lease to show that ([#leaseRun]).
     private volatile RunCommandState runCommand = RunCommandState.GONE;
+
     private Optional<SimulatedDaemons> daemons = Optional.empty();
     private final SimulatedLoad load = new SimulatedLoad(this);
     private final SimulatedServices services;
 
     /// Creates a cluster with all hosts off.
     ///
-    /// @param configuration a whole CIB; its status is dropped, except for the [AgentAttributes]
+    /// @param configuration a whole CIB; its status is dropped, except for the transient attributes that resource
+    ///     agents set, such as promotion scores ([AgentAttributes])
     public SimulatedCluster(Element configuration, Setup setup) {
         cibManager =
                 new SimulatedCibManager(
@@ -154,7 +160,8 @@ public final class SimulatedCluster implements Cluster {
         cibManager.watch(newListener);
     }
 
-    /// Starts simulating everything that `systoled` does for VMs on each host.
+    /// Starts simulating what `systoled` does for VMs on each host: it reports load, runs prechecks, supervises migrations,
+    /// publishes host facts, and notes failed service checks.
     public void startDaemons() {
         watch(_ -> load.notice());
         superviseMigrations();

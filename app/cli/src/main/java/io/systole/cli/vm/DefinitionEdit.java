@@ -85,11 +85,14 @@ final class DefinitionEdit {
         return new Change(definition, /* waiting= */ changes, /* needsRestart= */ true, remarks);
     }
 
-    /// Refuses a definition that names an outdated disk image. The file may date from before a disk snapshot or a pivot, which
-    /// switch the guest to another image.
+    /// Refuses a definition that names an outdated disk image. The file may date from before a disk snapshot or a pivot
+    /// (the end of a block copy or commit), which switch the guest to another image.
+    ///
+    /// @param edits the devices that the new definition changes
     private void refuseOutdatedImages(
             Definition definition, Optional<Definition> guest, List<DeviceChange> edits) {
         // The edit switches a disk to a backing file of the image that the running guest writes to.
+        // In a comparison, the first argument is the "defined" side and the second the "used" one.
         Stream<DeviceChange> backingFiles =
                 guest.stream()
                         .flatMap(it -> DomainComparison.between(definition, it).stream())
@@ -127,6 +130,7 @@ final class DefinitionEdit {
                                 ConfiguredVm.refusal(
                                         "--from-guest needs a guest that runs under libvirt. To change the definition yourself: systole edit "
                                                 + vm.id()));
+        // A precheck reports it if libvirt's persistent definition has changes of its own.
         boolean isPersistentChanged =
                 hosts.cluster.snapshot().reports().prechecks().findings().stream()
                         .anyMatch(it ->
@@ -136,7 +140,8 @@ final class DefinitionEdit {
                 isPersistentChanged
                         ? vm.dump(hosts, Verb.DUMP, definition.name()).orElse(guest)
                         : guest;
-        // An earlier edit counts as pending only once it has been written to the file.
+        // Adopting the guest's device would undo an earlier edit of it. That edit counts only if it
+        // has reached the file, whose digest then differs from the one noted before the edit.
         Predicate<DeviceChange> isNotPendingEdit =
                 change ->
                         vm.notes().pendingEdits().stream()

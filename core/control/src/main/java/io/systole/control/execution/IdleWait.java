@@ -24,7 +24,8 @@ import java.util.function.Predicate;
 ///
 /// @param waitingFor what was still under way when the time was up, as a sentence
 /// @param troubles   the problems of the idle cluster
-/// @param atRest whether the cluster has become idle before the deadline
+/// @param atRest whether the cluster has become idle before the deadline. This is observed, not simulated as in
+///     [Snapshot#atRest]
 public record IdleWait(boolean atRest, Optional<String> waitingFor, List<ClusterProblem> troubles) {
     /// How long the cluster must stay idle. An election, a clean-up or a changed node attribute reaches the CIB only after
     /// a moment.
@@ -87,7 +88,8 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
             return Optional.of("Waiting: " + HostStateText.NOT_JOINED + ".");
         if (isElecting(view.snapshot()))
             return Optional.of("Waiting for the hosts to elect a DC, and to join it.");
-        // `WaitingText` is empty only during the probes for a migration that may still be copying.
+        // `WaitingText` describes the work under way. It has no text only for the probes that look
+        // for a VM whose migration may still be copying.
         if (!view.isSettled())
             return WaitingText.of(view)
                     .or(() -> Optional.of("Waiting for the probes after a migration."));

@@ -56,6 +56,8 @@ public final class CibMasking {
     }
 
     /// Masks the secrets in the agents' messages and in attribute values of the status section, and replaces the digests.
+    /// Digests occur in history entries (`op-digest` and the like), and in the `value` of node attributes such as
+    /// `#digests-all`, which record a node's unfencing.
     ///
     /// @param digests maps each digest of true parameters to the digest of the masked ones
     private static Element maskedStatus(

@@ -57,8 +57,8 @@ final class RemainingWork {
         }
         last = concernsAll ? forecast.first() : forecast.last();
         // Nothing counts as settled if the simulation does not come to rest, or ends with pending
-        // operations. Nor if it finds no busy resource: the real cluster is then deleting
-        // histories.
+        // operations. Nor if it finds no busy resource: work is known to be under way, so it must
+        // be work that the simulation omits, such as the deletion of histories.
         concernsAll =
                 concernsAll
                         || last.graph().hasWork()

@@ -67,6 +67,8 @@ public final class Primitive extends Resource {
         return migratable;
     }
 
+    /// Whether the resource counts as a VM: its agent is known to run guests, or it may migrate live. Fence devices and
+    /// connections never count.
     public boolean isVm() {
         return agent().isVm(migratable);
     }

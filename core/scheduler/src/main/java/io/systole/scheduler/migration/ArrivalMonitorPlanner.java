@@ -23,8 +23,9 @@ import java.util.Optional;
 /// Plans the in-depth monitor that checks a resource after its live migration (`migration-check`). Only the `continuity` policy
 /// has this monitor.
 ///
-/// The monitor runs after `migrate_from`. Everything that waits for the resource's start on the target also waits for the
-/// monitor. If the transition is aborted before the monitor has run, a later plan contains the monitor again.
+/// The monitor runs after `migrate_from`, and before the pseudo-start that ends a live migration. So everything that waits
+/// for the resource on the target also waits for the monitor. If the transition is aborted before the monitor has run, a
+/// later plan contains the monitor again.
 public final class ArrivalMonitorPlanner {
     private ArrivalMonitorPlanner() {}
 
@@ -70,6 +71,8 @@ public final class ArrivalMonitorPlanner {
                 draft.newest(resource, Task.START, live.to())
                         .ifPresent(start -> draft.relate(monitor, start, OrderFlag.PLAIN));
             }
+            // A resource that stays may still be restarted in this plan. The monitor then runs
+            // before the stop.
             case MoveKind.None _ ->
                     missedCheck(activity)
                             .ifPresent(node -> {

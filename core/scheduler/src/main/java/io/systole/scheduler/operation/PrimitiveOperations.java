@@ -29,6 +29,8 @@ import java.util.Optional;
 /// live migration.
 ///
 /// A resource that stays where it is still gets an optional stop and start. Orders can turn these into a restart.
+///
+/// A migration is *half done* if its `migrate_to` has succeeded, and its `migrate_from` is due or pending.
 final class PrimitiveOperations {
     private final Planning planning;
     private final PlanDraft draft;
@@ -90,7 +92,7 @@ final class PrimitiveOperations {
         for (Node node : activity.migrations().leftovers()) {
             Action cleanUp = draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
             fenceIfUnreachable(cleanUp);
-            // Unlike the stop of a restart, this stop does not make the start required.
+            // The mark keeps this stop from making the start required, as the stop of a restart does.
             cleanUp.markAsAbortingMigration();
             // The stop interrupts nothing if the resource has to stay on a certain node for now, or
             // is lost with its host. It then doesn't wait for the resource's dependants.
@@ -98,9 +100,10 @@ final class PrimitiveOperations {
         }
     }
 
-    /// Whether the resource is active only on lost hosts. Fencing deletes the record of the resource's migration. A paused domain
-    /// that the migration has left on another host would then be mistaken for the resource. So the stop of that domain must not
-    /// wait for dependants, which may wait for the fencing.
+    /// Whether the resource is active only on lost hosts.
+    ///
+    /// Fencing these hosts deletes the record of the resource's migration, and a leftover on another host would then be
+    /// mistaken for the resource. So the leftover's stop must not wait for dependants, which may wait for the fencing.
     private boolean isLostWithItsHost() {
         var situation = planning.situation();
         return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
@@ -154,8 +157,8 @@ final class PrimitiveOperations {
         return planning.assignment().isBlocked(resource) && !activity.isLocationUncertain();
     }
 
-    /// Whether the resource is active on several nodes. A partial migration doesn't count, because the resource is expected on
-    /// both nodes.
+    /// Whether the resource is active on several nodes. A half-done migration doesn't count, because the resource is
+    /// expected on both nodes.
     private boolean isMultiplyActive() {
         if (activity.halfDone().isPresent()) return false;
         // A resource that needn't wait for fencing counts only on the clean nodes.
@@ -223,7 +226,8 @@ final class PrimitiveOperations {
                 && assigned.filter(node::equals).isPresent();
     }
 
-    /// Plans a stop on each node where the resource is active. If a half-done migration is resumed, its target is spared.
+    /// Plans a stop on each node where the resource is active. If a half-done migration is resumed, its target is spared,
+    /// and the stop that cleans up its source is required.
     private void stop(Necessity need, boolean restarting) {
         Optional<Node> resumedTarget =
                 move instanceof MoveKind.Live(var _, var to, var resumed) && resumed
@@ -257,8 +261,8 @@ final class PrimitiveOperations {
             draft.obtain(resource, Task.START, node, need);
         }
         if (node.isPresent() && isExpected(node.get(), restarting)) start.setPseudo(true);
-        // Someone runs a disabled VM by hand. The resources that were stopped together with the VM
-        // must not start because of that.
+        // A disabled VM counts as running if someone has started it by hand, as a stray guest. Its
+        // start is blocked, so that the resources that were stopped with the VM don't start again.
         if (activity.migration() instanceof MigrationState.Stray
                 && resource.targetRole() == Role.STOPPED) start.setRunnable(false);
     }

@@ -59,7 +59,8 @@ final class ActionIndex {
         return allToRead;
     }
 
-    /// Adds an action that is found by its task. A cancellation is still found by the task of the cancelled operation.
+    /// Adds an action under its present task. If a monitor is later turned into its cancellation, it stays in the
+    /// monitor's slot.
     void add(Action action) {
         all.add(action);
         var slot = slot(action.task(), action.intervalMillis());
@@ -70,7 +71,7 @@ final class ActionIndex {
         slot.add(action);
     }
 
-    /// Adds an action that is found only by its key.
+    /// Adds an action that has a special key, such as a notification. It gets no slot, and [#named] finds it by that key.
     void addNamed(Action action) {
         all.add(action);
     }
