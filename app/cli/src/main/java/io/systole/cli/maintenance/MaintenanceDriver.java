@@ -102,7 +102,7 @@ final class MaintenanceDriver {
         var watcher = execution.watcher();
         try (var _ = new InterruptMessage(continuationMessage(), this::recordInterruptedWork)) {
             while (true) {
-                Progress progress = watcher.until(this::untilWork, deadline);
+                Progress progress = watcher.until(this::progressToNextWork, deadline);
                 Optional<String> unhealthyVms = MaintenanceText.unhealthy(cluster.document());
                 if (unhealthyVms.isPresent()) {
                     execution.print(unhealthyVms.get());
@@ -139,8 +139,12 @@ final class MaintenanceDriver {
     /// Records in the CIB that the work was interrupted, unless the run awaits the host's reboot. That reboot may be
     /// what ends this command.
     private void recordInterruptedWork() {
-        workedOn.filter(host -> MaintenanceRun.formerBoot(cluster.document(), host).isEmpty())
+        workedOn.filter(host -> !isRebootAwaited(host))
                 .ifPresent(host -> recordRemark(host, Remark.INTERRUPTED));
+    }
+
+    private boolean isRebootAwaited(NodeName host) {
+        return MaintenanceRun.formerBoot(cluster.document(), host).isPresent();
     }
 
     /// Runs the work and returns whether it was completed. Unfinished work is recorded in the CIB.
@@ -190,8 +194,10 @@ final class MaintenanceDriver {
     }
 
     /// Returns the progress of the run. It is `Done` when a host is ready for its work, or the run is paused or complete.
-    private Progress untilWork(ClusterView view) {
-        if (!RunOptions.pausedFor(view.document()).isEmpty()) return new Progress.Done("");
+    /// `Done` only ends the wait: [#follow] then tells these cases apart by the CIB.
+    private Progress progressToNextWork(ClusterView view) {
+        boolean isPausedForUnhealthyVms = !RunOptions.pausedFor(view.document()).isEmpty();
+        if (isPausedForUnhealthyVms) return new Progress.Done("");
         var run = MaintenanceRun.of(view.document());
         Optional<NodeName> current = MaintenanceRun.current(view.document());
         // An empty host is not worked on if its shutdown would do harm, such as losing the quorum.

@@ -25,8 +25,9 @@ final class ClusterChanges {
     private final NewOperationFinder operations = new NewOperationFinder();
     private final FalseAlarmFinder alarms = new FalseAlarmFinder();
 
-    /// Follows the migrations, to know what each end holds: the resource, a leftover, or an incomplete copy. It also
-    /// derives an arrival from probes, if no `migrate_from` has recorded one.
+    /// Follows the migrations, to know what is present on the source and the target: the resource, a leftover, or an
+    /// incomplete copy. `Holds` names these three, and is unrelated to the scheduler's holds. This tracker also derives an
+    /// arrival from probes, if no `migrate_from` has recorded one.
     private final MigrationEnds ends = new MigrationEnds();
 
     private final MembershipChanges membership = new MembershipChanges(ends);
@@ -41,7 +42,7 @@ final class ClusterChanges {
         for (PastOperation operation : earlier)
             ends.follow(
                     operation,
-                    operation.isPending() ? heldBefore(operation, earlier, at) : Holds.RESOURCE);
+                    operation.isPending() ? presenceBefore(operation, earlier, at) : Holds.RESOURCE);
         // Only the state is taken from the first CIB; its events are dropped.
         membership.in(first, at);
     }
@@ -52,11 +53,11 @@ final class ClusterChanges {
         var found = new ArrayList<PastOperation>();
         var removed = new ArrayList<PastOperation>();
         for (PastOperation operation : operations.advance(document)) {
-            Holds held = heldBefore(operation, found, at);
-            Optional<PastOperation> arrival = ends.follow(operation, held);
+            Holds presence = presenceBefore(operation, found, at);
+            Optional<PastOperation> arrival = ends.follow(operation, presence);
             // The stop of a leftover interrupts nothing, so it is an operation only if it fails.
-            if (held == Holds.RESOURCE || operation.failure().isPresent()) found.add(operation);
-            else if (held == Holds.INCOMPLETE_COPY && operation.hasSucceeded())
+            if (presence == Holds.RESOURCE || operation.failure().isPresent()) found.add(operation);
+            else if (presence == Holds.INCOMPLETE_COPY && operation.hasSucceeded())
                 removed.add(operation);
             arrival.ifPresent(found::add);
         }
@@ -69,10 +70,11 @@ final class ClusterChanges {
 
     /// For a stop, returns whether its host had the resource or only a leftover. The earlier operations are searched first: if a
     /// migration's arrival and the stop are new in the same CIB, no CIB shows the state between them.
-    private Holds heldBefore(PastOperation operation, List<PastOperation> earlier, Instant at) {
+    private Holds presenceBefore(PastOperation operation, List<PastOperation> earlier, Instant at) {
         if (!operation.is(Task.STOP)) return Holds.RESOURCE;
         for (PastOperation it : earlier.reversed())
             if (it.resource().equals(operation.resource()) && it.isArrival()) {
+                // After an arrival the resource is on the target, and the source has a leftover.
                 if (it.source().equals(operation.host())) return Holds.LEFTOVER;
                 if (it.host().equals(operation.host())) return Holds.RESOURCE;
             }

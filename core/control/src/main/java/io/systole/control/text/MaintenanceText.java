@@ -62,7 +62,9 @@ public final class MaintenanceText {
                         .collect(Collectors.joining("; ", "A maintenance run is open (", ").")));
     }
 
-    /// Returns the advice for a run that may not continue by itself.
+    /// Returns the advice for a run that may not continue by itself. The first case that applies decides: a VM is
+    /// unhealthy, the command that drove the run is gone, a reboot is awaited, consent is missing, or a drained host
+    /// waits for its work.
     public static Optional<String> next(Snapshot cluster) {
         Element document = cluster.document();
         if (unhealthy(document).isPresent()) return unhealthy(document);
@@ -89,23 +91,28 @@ public final class MaintenanceText {
         if (rebootAdvice.isPresent()) return rebootAdvice;
         // While no host is ready for its work, the run needs the operator only for consent.
         if (readyForWork.isEmpty()) return unaccepted(document);
+        return workAdvice(cluster, readyForWork.get(), options, skipAdvice);
+    }
+
+    /// Returns how to resume the work on a drained host, or empty if the run need not be resumed.
+    private static Optional<String> workAdvice(
+            Snapshot cluster, NodeName host, RunOptions options, String skipAdvice) {
         // An operator must resume the run if the work has failed or was interrupted, which is any
         // remark but `ABORTED`. Without a running command, a reboot or an abort needs the operator
         // too.
-        List<Remark> remarks = MaintenanceRun.remarks(cluster, readyForWork.get());
+        List<Remark> remarks = MaintenanceRun.remarks(cluster, host);
         boolean needsOperator =
                 remarks.stream().anyMatch(it -> it != Remark.ABORTED)
                         || (!options.hasCommand() && (options.reboots() || !remarks.isEmpty()));
-        // The suggested command has at least one of --reboot and --work.
+        if (!needsOperator) return Optional.empty();
+        // The suggested command has --reboot or --work. With neither, it would need a terminal.
         var resumed =
                 new RunOptions(
                         options.reboots(),
                         /* hasWork= */ options.hasWork() || !options.reboots(),
                         /* hasCommand= */ false);
-        return current.filter(_ -> needsOperator)
-                .map(host ->
-                        "To do the work on %s: %s%s"
-                                .formatted(host, resumed.resumeCommand(), skipAdvice));
+        return Optional.of(
+                "To do the work on %s: %s%s".formatted(host, resumed.resumeCommand(), skipAdvice));
     }
 
     /// Returns the advice for a host that does not come back from its reboot.

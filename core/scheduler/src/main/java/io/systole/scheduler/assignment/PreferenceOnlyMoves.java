@@ -27,7 +27,8 @@ import java.util.function.Predicate;
 /// A preference is any part of a score except colocations with primaries, holds, failures, and locations that come from
 /// requests, time, health or node attributes. The *spared* service is the one that a skipped move would have stopped.
 ///
-/// No score is changed, and only nodes that the scores allow are chosen, so every ban keeps its effect.
+/// No score is changed, and only *open* nodes are chosen: usable ones without a negative score. So every ban keeps
+/// its effect.
 final class PreferenceOnlyMoves {
     private final AssignmentContext context;
     private final AssignmentBuilder builder;
@@ -59,7 +60,7 @@ final class PreferenceOnlyMoves {
                         .flatMap(it -> situation.currentNode(it).stream())
                         .findFirst()
                         .orElse(best);
-        if (home == best || !mayRunOn(primitive, home) || !builder.isOpen(home, scores))
+        if (home == best || !isPresumedOn(primitive, home) || !builder.isOpen(home, scores))
             return best;
         var spared =
                 together.stream()
@@ -90,7 +91,7 @@ final class PreferenceOnlyMoves {
         if (!applies
                 || promoted.isBundled()
                 || mayRelocate(promoted)
-                || !promoted.primitives().stream().allMatch(it -> mayRunOn(it, home))) return false;
+                || !promoted.primitives().stream().allMatch(it -> isPresumedOn(it, home))) return false;
         // A promoted role that is itself colocated with something follows its colocation.
         if (context.partners.thisWith(promoted).stream()
                 .anyMatch(it -> it.dependentRole() == Role.PROMOTED)) return false;
@@ -115,7 +116,7 @@ final class PreferenceOnlyMoves {
 
     /// Records the skipped move for each resource that stays on `home` because of it.
     private void recordSkipped(Set<Primitive> together, Node home, SkippedMove move) {
-        for (Primitive member : together) if (mayRunOn(member, home)) builder.note(member, move);
+        for (Primitive member : together) if (isPresumedOn(member, home)) builder.note(member, move);
     }
 
     /// Returns the resource and all that must follow it by mandatory colocations.
@@ -150,7 +151,7 @@ final class PreferenceOnlyMoves {
         Utilization free = builder.free(node);
         for (Primitive member : together) free = free.minus(builder.need(member));
         // The resources that run on the node and are not placed yet must fit into the room that
-        // would be left. If they don't, the last protected one is named.
+        // would be left. If they don't, the last one that `wouldStay` is returned.
         Optional<Primitive> service = Optional.empty();
         boolean allFit = true;
         for (Primitive resident : situation.runningOn(node)) {
@@ -163,7 +164,7 @@ final class PreferenceOnlyMoves {
         return allFit ? Optional.empty() : service;
     }
 
-    /// Whether the service is protected on this node, and its own scores let it stay there.
+    /// Whether the service [must keep running][#mustKeepRunning] on this node, and its own scores let it stay there.
     private boolean wouldStay(Primitive service, Node node) {
         return mustKeepRunning(service, node) && builder.isOpen(node, builder.scores(service));
     }
@@ -209,11 +210,11 @@ final class PreferenceOnlyMoves {
                 && !service.isConnection()
                 && !mayRelocate(service)
                 && builder.nextRole(service) != Role.STOPPED
-                && mayRunOn(service, node);
+                && isPresumedOn(service, node);
     }
 
     /// Whether the resource runs on the node without failure, or has yet to be probed there, as after a clean-up.
-    private boolean mayRunOn(Primitive primitive, Node node) {
+    private boolean isPresumedOn(Primitive primitive, Node node) {
         var activity = situation.of(primitive);
         return !activity.failed()
                 && (activity.isActive()

@@ -76,7 +76,9 @@ final class OutageCauses {
         return found.stream().distinct();
     }
 
-    /// Finds the cause of an interruption. A failure or a request is preferred to a cause that a hold could prevent.
+    /// Finds the cause of an interruption. A failure or a request is preferred to a cause that a hold could prevent. It is
+    /// sought along the reasons of the actions, then among the direct dependencies, then along the colocations. Only if
+    /// there is none does a preventable cause count.
     private Cause trace(Primitive resource) {
         var found = follow(resource, new ArrayList<>(), new HashSet<>());
         var cause =
@@ -86,12 +88,14 @@ final class OutageCauses {
                         .or(() -> found)
                         .orElseGet(() ->
                                 new Cause(directCauses.fallback(resource), List.of(resource)));
-        return cause.isOwn() || !cause.kind().isForced() ? cause : reviseIfUnused(resource, cause);
+        boolean isFailureOfAnother = !cause.isOwn() && cause.kind().isForced();
+        return isFailureOfAnother ? reviseIfUnused(resource, cause) : cause;
     }
 
     /// Returns the cause, a failure of another resource, if `resource` really uses the next link of the chain. Otherwise
-    /// the failure does not justify the interruption, and the result is `RUNS_WITHOUT` or `TARGET_UNSERVED`, which have no
-    /// consent.
+    /// the failure does not justify the interruption, and the result is a cause without consent: `RUNS_WITHOUT` (it has
+    /// been running without the dependency) if the resource keeps its node, otherwise `TARGET_UNSERVED` (the dependency
+    /// can't come up where the resource should go).
     private Cause reviseIfUnused(Primitive resource, Cause cause) {
         Primitive next = cause.chain().get(1);
         boolean isUsed =

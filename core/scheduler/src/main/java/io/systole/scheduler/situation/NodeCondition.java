@@ -80,6 +80,7 @@ public record NodeCondition(
         return state == State.UNCLEAN_ONLINE || state == State.UNCLEAN_OFFLINE;
     }
 
+    /// Whether the node is online and not unclean. An offline node may be neither clean nor unclean.
     public boolean isClean() {
         return state == State.ONLINE;
     }

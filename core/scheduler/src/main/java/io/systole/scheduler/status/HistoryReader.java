@@ -70,6 +70,7 @@ final class HistoryReader {
         if (history.isOnlyAbsence() && isUneventful(resource, node))
             readAbsence(resource, node, history);
         else replay(resource, node, history);
+        // Look for a failed `migration-check`, then limit the next role to the `target-role`.
         activity.health(resource)
                 .read(node.node.name(), history.entries(), builder.inventoryBuilder.cib().root());
         activity.limitNextRole();
@@ -140,11 +141,10 @@ final class HistoryReader {
         var recorded = OperationHistory.of(resource, node.node, history, entries, rescheduled);
         node.histories.add(recorded);
         if (node.online) noteRecurring(recorded);
-        failureHandling.handle(
-                resource,
-                node,
-                context.migrations().apply(resource, node, replay.strategy()),
-                replay.lastFailureAt());
+        // After a failed migration, the probes of both ends may correct the role on this node, and
+        // with it the reaction to the failures.
+        OnFail reaction = context.migrations().apply(resource, node, replay.strategy());
+        failureHandling.handle(resource, node, reaction, replay.lastFailureAt());
         noteEffectsOfChange(resource, node, entries, inconclusive.isPresent());
     }
 
@@ -163,8 +163,9 @@ final class HistoryReader {
         activity.missedAfterChange |= isInconclusive || ChangeMonitor.isDenied(entries);
     }
 
-    /// Records the unconfirmed failure, and takes it out of the fail counts. Monitors that are to be repeated are recorded
-    /// as active.
+    /// Records the unconfirmed failure, and takes it out of the fail counts. While it is *open*, which means
+    /// that its monitors have yet to be repeated, it is still listed as a failed operation. If the plan must start the
+    /// monitors again (`needsSteps`), they are recorded as active.
     ///
     /// @return the entries without the unconfirmed failure, and without monitors that stay recorded as pending because
     ///     their first run failed
@@ -208,8 +209,8 @@ final class HistoryReader {
         }
     }
 
-    /// A node that must be fenced can't repeat a monitor, so its unconfirmed failures count. Call this once it is known
-    /// which nodes are unclean.
+    /// A node that must be fenced can't repeat a monitor, so its unconfirmed failures count: the resource is marked as
+    /// failed, and needs a stop. Call this once it is known which nodes are unclean.
     void confirmFailuresOnUncleanNodes() {
         for (UnconfirmedFailure unconfirmed : builder.unconfirmedFailures)
             if (unconfirmed.isOpen() && builder.of(unconfirmed.node()).unclean)
