@@ -31,6 +31,8 @@ public final class MigrateCommand extends ClusterCommand {
             String... examples) {
         super(access);
         this.request = request;
+        // Both get `--force`. For a live migration it overrides the prechecks of the target. For a
+        // stop and start it accepts that the VM loses its TPM state or can't start again.
         if (name.equals("migrate")) change.withForce(options);
         else change.withForcedLoss(options);
         describe(name, header, ExitCodes.CHANGE, examples);
@@ -59,6 +61,7 @@ public final class MigrateCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         var cluster = connect();
+        // The host is passed so that `systole migrate HOST VM` is reported as swapped arguments.
         String name = vm(cluster, resource, host, NameLookup.movable(cluster.document()));
         return new RequestExecution(cluster, change, this)
                 .run(

@@ -64,6 +64,7 @@ final class DomainInventory {
                 domainNamesByFile
                         .computeIfAbsent(it.file(), _ -> new ArrayList<>())
                         .add(it.domain());
+        // `XEN_FILE` is any file below /etc/xen that names the domain, even one unknown to the cluster.
         List<DomainFact> facts =
                 wanted.stream()
                         .flatMap(it -> about(it, Fact.DEFINED, Fact.RUNNING, Fact.XEN_FILE))
@@ -99,7 +100,8 @@ final class DomainInventory {
     }
 
     /// Returns the domains that the VM's agent looks for. There may be several, because the hosts' copies of its definition
-    /// may differ. If no host has a copy, the name from the file is taken as empty.
+    /// may differ. If no host has a copy, the name `""` stands for the missing file: the Xen agent then still looks for a
+    /// domain, which it names after a parameter or the resource.
     private Stream<String> domainsOf(Guest vm) {
         return domainNamesByFile.getOrDefault(vm.definition().orElse(""), List.of("")).stream()
                 .flatMap(it -> vm.kind().domain(vm.resource(), vm.parameters(), it).stream());

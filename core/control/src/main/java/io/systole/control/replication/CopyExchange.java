@@ -31,7 +31,8 @@ import java.util.function.Predicate;
 
 /// The part of the root helper that fetches copies of VM definitions from other hosts, and pushes new versions to them. A copy is
 /// written only if it [DefinitionCopy#supersedes] the existing one: Systole has written both, and the new one is not older.
-/// So a caller that names a wrong version can prevent a write, but can't force one.
+/// So if `systoled`, which is not root, names a wrong version, it can prevent a write but can't force one. Each
+/// [DefinitionCopy#write] also names the copy that it replaces, and fails if the file has changed since that was read.
 ///
 /// @param all all hosts of the cluster
 public record CopyExchange(

@@ -21,6 +21,7 @@ import java.util.Optional;
 /// the next round's plan then interrupts the VM, the VM is held, whatever `on-drain` or a shutdown allow.
 public record UnfitTargets(PlanReview review) {
 
+    /// Adds the bans and holds that the reviewed plan calls for to those `found` so far in this round.
     public static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var targets = new UnfitTargets(review);
         var bans = new ArrayList<Holds.Ban>();
@@ -34,8 +35,8 @@ public record UnfitTargets(PlanReview review) {
     private List<Holds.Ban> bans(Primitive vm) {
         var activity = review.situation().of(vm);
         UnfitHosts unfit = activity.unfit();
-        // `areExcluded` is false if the VM can't stay where it is. An unfinished migration that
-        // dictates the node is not redirected.
+        // The unfit hosts are excluded as targets only if the VM can stay where it is instead. An
+        // unfinished migration that dictates the node (`requiredNode`) is not redirected.
         boolean applies =
                 unfit.areExcluded()
                         && activity.requiredNode().isEmpty()

@@ -160,7 +160,8 @@ final class CloneObserver {
     }
 
     /// Whether the bundle's node counts as an ordinary node for this clone. It does if the CIB also lists it as a node, and the
-    /// clone is configured before the bundle.
+    /// clone is configured before the bundle. This only mirrors Pacemaker, where such a node is an ordinary one until the
+    /// bundle's configuration is read.
     private boolean countsAsOrdinaryNode(Node node, Clone clone) {
         var inventory = situation.inventory();
         boolean configured =

@@ -49,7 +49,11 @@ public final class LifecycleOrders {
     private final Situation situation;
     private final Assignment assignment;
     private final Constraints constraints;
+
+    /// Knows the moving clone instances that may start on the new node before they stop on the old one. `continuity` allows
+    /// that so that the resources which depend on the clone can migrate live.
     private final InstanceHandover movingInstances;
+
     private final boolean capacityMatters;
     private final Map<Node, Action> freedByNode = new HashMap<>();
 
@@ -133,6 +137,7 @@ public final class LifecycleOrders {
                 isPromotable(resource.top())
                         || situation.of(resource).role().above(Role.UNPROMOTED);
         if (hasRoles) {
+            // While the resource is promoted, a required stop makes the demotion required.
             order(resource, DEMOTE, resource, STOP, OrderFlag.PULLS_PROMOTED);
             order(resource, START, resource, PROMOTE, OrderFlag.GATE);
         }

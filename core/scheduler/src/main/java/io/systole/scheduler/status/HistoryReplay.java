@@ -31,6 +31,9 @@ final class HistoryReplay {
     private final ActivityBuilder activity;
     private final NodeConditionBuilder node;
     private final OperationHistories status;
+
+    /// Knows the migrations whose outcome probes decide. Its `cancelsFailures` is true of a successful probe or
+    /// `migrate_to` under `continuity`: either shows that the resource has recovered, even if its start's entry is gone.
     private final ProbedMigrations migrations;
 
     /// Collects the entries of recurring operations that must be scheduled again, although they are recorded as started.

@@ -39,9 +39,11 @@ final class NodeConditionBuilder {
     boolean recordedMaintenance;
 
     boolean probesAllowed = true;
+
+    /// Histories are read in several passes, because a remote or guest node waits for the state of its connection.
     boolean historyRead;
 
-    /// The node's own score, which is −INFINITY if it can't run anything.
+    /// The node's own score: the `score` of its `node` element, or −INFINITY if it can't run anything.
     Score recordScore;
 
     int priority;
@@ -79,6 +81,7 @@ final class NodeConditionBuilder {
                 shuttingDown,
                 new NodeCondition.Contact(
                         seen, fenced, needsReset, recordedMaintenance, probesAllowed),
+                // A bundle's node takes no resources other than the bundle's own.
                 node.isInsideBundle() ? Score.MINUS_INFINITY : recordScore,
                 priority,
                 fencing);

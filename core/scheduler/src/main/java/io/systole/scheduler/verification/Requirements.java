@@ -159,7 +159,8 @@ final class Requirements {
 
     /// Reads a colocation. Only a configured, mandatory colocation on the same node is a requirement, and none that names
     /// the unpromoted role, which a [Requirement] can't express. With `on-move=keep` the dependant keeps running while its
-    /// primary moves, so there is none, unless the primary is a clone.
+    /// primary moves, so there is none. That setting never lets a resource run without its node's instance of a clone, so
+    /// a colocation with a clone remains a requirement.
     private void readColocation(Colocation rule) {
         if (!rule.explicit() || !rule.score().isInfinity() || !rule.attribute().equals("#uname"))
             return;

@@ -13,8 +13,8 @@ import io.systole.simulator.Simulation;
 import java.util.Optional;
 
 /// Swaps the promotion scores after a simulated switchover, in which the promoted role moves to another node. A real agent gives
-/// the new primary the score of the old primary. No agent runs in a simulation, so without the swap the role would seem to move
-/// back as soon as the old primary returns.
+/// the newly promoted node the score of the former one. No agent runs in a simulation, so without the swap the role would
+/// seem to move back as soon as the former node returns. The score is the node attribute `master-RESOURCE`.
 final class Switchovers {
     private Switchovers() {}
 
@@ -36,7 +36,7 @@ final class Switchovers {
     private static Element exchanged(Element root, String name, NodeName one, NodeName other) {
         Optional<String> first = value(root, one, name);
         Optional<String> second = value(root, other, name);
-        // Swap only if the old primary has the higher score. Otherwise the role won't move back.
+        // Swap only if the former node has the higher score. Otherwise the role won't move back.
         boolean isHigher =
                 first.flatMap(Score::parse)
                         .flatMap(own ->
@@ -47,7 +47,8 @@ final class Switchovers {
                 : set(set(root, one, name, second.orElseThrow()), other, name, first.orElseThrow());
     }
 
-    /// A transient value hides a permanent one.
+    /// Returns the value of a node attribute. A transient value hides a permanent one, and the status comes after the
+    /// configuration in the CIB, so the last match counts.
     private static Optional<String> value(Element root, NodeName node, String name) {
         return root.selfAndDescendants()
                 .filter(it -> isOf(it, node))

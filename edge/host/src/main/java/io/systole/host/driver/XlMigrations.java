@@ -24,8 +24,9 @@ final class XlMigrations {
             Pattern.compile("(^|[ /])xl( -\\S+)* (migrate|save|remus) ");
     private static final Pattern TRANSPORT = Pattern.compile(" migrate-receive");
 
-    /// Matches the processes whose written bytes show the progress: the transport, and the program that feeds it. The
-    /// transport's count is finer, but is of no use if ssh shares a connection, so the higher count is taken.
+    /// Matches the processes whose written bytes show the progress: the transport, and Xen's helper (`--save-domain`) that
+    /// feeds it the guest's memory. The transport's count is finer, but is of no use if ssh shares a connection, so the
+    /// higher count is taken.
     private static final Pattern WRITER = Pattern.compile(" migrate-receive| --save-domain ");
 
     /// More than ssh writes to set up its connection, in bytes.
@@ -59,8 +60,8 @@ final class XlMigrations {
                 .toList();
     }
 
-    /// Estimates the progress from the bytes that have been sent, and the guest's memory. The time left is that of the first
-    /// round, and is unknown after it.
+    /// Estimates the progress from the bytes that have been sent, and the guest's memory. Xen copies all memory once, and
+    /// then the pages that have changed meanwhile. The time left is that of the first pass, and is unknown after it.
     Job job(String domain) throws IOException {
         List<RootProcess> senders = senders(domain);
         List<RootProcess> writers = children(senders, WRITER);

@@ -38,15 +38,18 @@ import java.util.function.Supplier;
 /// stray guests, and its backups and block jobs.
 ///
 /// The facts have three sources. [#update] lists the domains. `PrecheckRunner` checks the VMs' files on another thread, and
-/// calls [#checked]. The task that inspects the running guests calls [#inspected]. So a hung mount does not block the
-/// listing of domains, and the report of a stray guest does not expire.
+/// calls [#checked]. The task that inspects the running guests calls [#inspected]. The sources are separate because a hung
+/// mount must not block the listing of domains: the report of a stray guest expires unless a listing renews it.
 public final class FactReporter {
     /// The pause between two calls of [#update].
     public static final Duration PAUSE = Duration.ofMillis(500);
 
     private final NodeName host;
     private final RootHelper helper;
+
+    /// Hashes the configuration for the root helper, which reads it again only when the hash changes.
     private final ConfigurationToken token = new ConfigurationToken();
+
     private final FactAttribute attribute;
     private final Supplier<Snapshot> cluster;
     private final TaskStatus status;

@@ -72,8 +72,8 @@ final class LocalFiles implements HostFiles {
         // while its own interface is down.
         if (!Files.isDirectory(device.resolve("brif"))) return Bridge.READY;
         try (var ports = Files.list(device.resolve("brif"))) {
-            // The lowest flag is IFF_UP. A bridge also counts as down if all its ports belong to
-            // guests.
+            // The lowest flag is IFF_UP. Ports named vnet*, vif* or tap* belong to guests. A bridge
+            // with no other port has no uplink to the network, so it also counts as down.
             boolean isUp =
                     (Long.decode(Files.readString(device.resolve("flags")).strip()) & 1) != 0;
             return isUp

@@ -74,6 +74,7 @@ public record WhatIfRequest(
 
     /// Simulates the changes and failures on `cluster`. Names are validated, and best hosts chosen, by the state `now`.
     ///
+    /// @param cluster the snapshot of `now`, with the hosts' latest reports
     /// @param restore creates the rollback request for the number of a past configuration
     PlanReport answer(FeedSnapshot now, Snapshot cluster, Function<String, Request> restore) {
         if (resume) return RunPlan.ofRest(cluster).report(cluster);
