@@ -39,7 +39,9 @@ final class CandidatePlan {
         return feasible;
     }
 
-    /// Removes the stuck actions, which wait for themselves or for an action that can't run, and the [PostponedRecoveries].
+    /// Removes the stuck actions, which wait for themselves or for an action that can't run, and the [PostponedRecoveries]:
+    /// stops and demotions that must wait for a later transition, because a dependant can't stop or leave now. These
+    /// include restarts for a changed definition (`isRedefined`).
     private ImpactAnalysis withoutStuckActions() {
         var situation = analysis.situation();
         if (!situation.inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS)) return analysis;

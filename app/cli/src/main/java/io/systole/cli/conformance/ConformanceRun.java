@@ -16,13 +16,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Runs conformance cases in parallel, one per processor, and compares their outputs with the recorded ones.
+/// Runs Pacemaker's recorded scheduler tests, the *cases*, with Systole, one per processor, and compares the outputs with
+/// the recorded ones. An output is *equivalent* if all that a user can notice is the same, and matches *strictly* if order,
+/// ids and repetitions are the same as well.
 public final class ConformanceRun {
     private final CaseDirectory directory;
     private final CaseRunner runner;
     private final Optional<Path> out;
 
-    /// @param out the directory in which to save Systole's outputs
+    /// @param present the time for which a case is decided, unless its arguments or its CIB give one
+    /// @param out     the directory in which to save Systole's outputs
     public ConformanceRun(
             CaseDirectory directory, Policy policy, Instant present, Optional<Path> out) {
         this.directory = directory;

@@ -33,6 +33,9 @@ import java.util.SequencedMap;
 
 /// `systole edit`: changes the definition of a VM on all hosts, from an editor, a file or the running guest. With `--sync` it
 /// only makes the copies equal. [DefinitionUpdate] explains the order of the steps.
+///
+/// The *authoritative* copy is the one that replaces the others: the newest, or that on the host named by `--from`. A VM's
+/// `home` is the host on which it runs, or the local host if it is down.
 final class EditCommand extends ClusterCommand {
     private final TextEditor editor;
     private final Values<String> names =
@@ -94,8 +97,9 @@ final class EditCommand extends ClusterCommand {
         ConfiguredVm vm = vms.getFirst();
         if (sync.isGiven()) return distributeNamedCopy(hosts, vm, readCopies(hosts, vms));
         Optional<String> overwriting = VmResources.overwritingParameter(vm.guest());
-        // With such a parameter the resource agent saves the guest's XML to the definition file
+        // With a parameter such as `save_config_on_stop` the agent writes the definition file
         // itself. So for --from-guest it is enough to distribute that file, and an edit is refused.
+        // `ADOPTED_DEVICES` means that --from-guest works under the VM's hypervisor.
         if (overwriting.isPresent()
                 && fromGuest.isGiven()
                 && vm.guest().kind().has(GuestCapability.ADOPTED_DEVICES))

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Finds likely mistakes in constraints on clones for `systole doctor`: a missing `interleave` or `with-rsc-role`.
+/// A finding suggests its correction only if a simulation accepts it (`cluster.checked`).
 final class CloneDiagnostic {
     private final DiagnosisContext cluster;
     private final ResourceTree resources;
@@ -26,8 +27,8 @@ final class CloneDiagnostic {
 
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
         var diagnostic = new CloneDiagnostic(cluster);
-        // Under the policy `pacemaker` the audit's simulations already report the restarts that a
-        // missing `interleave` causes.
+        // The audit simulates the drain and loss of each host, unless that would take too long. Under
+        // the policy `pacemaker` it already reports the restarts that a missing `interleave` causes.
         if (cluster.snapshot().policy() == Policy.CONTINUITY || cluster.audit().isEmpty())
             diagnostic.withoutInterleave().map(diagnostic::missingInterleave).forEach(found);
         CibValues.entries(cluster.document(), "constraints")

@@ -12,6 +12,7 @@ import java.util.Optional;
 ///
 /// Healthy instances get their current node again first, to avoid needless moves; then the rest are placed. The parent is the
 /// clone or bundle. Its score table says which nodes are allowed, and counts the instances that each node has got so far.
+/// A node is *open* in a score table if it can run new resources, and has a score there that is not negative.
 final class InstanceAssigner {
     private final AssignmentContext context;
     private final AssignmentBuilder builder;
@@ -94,8 +95,8 @@ final class InstanceAssigner {
                 .currentNode(instance)
                 .filter(node -> {
                     var condition = builder.of(node);
-                    // The record score is the node's own score, which is negative if it can't run
-                    // anything.
+                    // `recordScore` belongs to the node, not to a resource. It is negative if the
+                    // node can't run anything.
                     if (!condition.isUsable() || condition.recordScore().isNegative()) return false;
                     NodeScores scores = builder.scores(parent);
                     return !scores.has(node) || scores.counter(node) < evenShare;

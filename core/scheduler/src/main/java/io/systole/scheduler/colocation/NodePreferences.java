@@ -94,7 +94,7 @@ final class NodePreferences {
     }
 
     /// Whether the dependent of a negative colocation may drive its primary away. It may if only one node is possible for the
-    /// dependent.
+    /// dependent, and its preferences count for the primary. With `influence=false` they don't move an active one.
     private boolean mayDisplacePrimary(Colocation via) {
         if (!influence.affectsPrimary(via)) return false;
         NodeScores scores = placements.scores(via.dependent());
@@ -104,7 +104,7 @@ final class NodePreferences {
     }
 
     /// Returns the source's scores. A group's locations were applied only to its first member. So they are added here if the
-    /// source is a later member with a colocation of its own.
+    /// source is a later member with a colocation of its own (`explicit`). A node that has no score yet starts at zero.
     private NodeScores scoresOf(Resource source, Colocation via) {
         NodeScores own = placements.scores(source);
         boolean explicit = source == via.dependent() && via.explicit();

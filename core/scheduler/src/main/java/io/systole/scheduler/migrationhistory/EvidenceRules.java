@@ -57,7 +57,8 @@ final class EvidenceRules {
     private static final long REPORT_SECONDS = 15;
 
     /// One end of the migration, and what it has reported since. The answer `OPEN` means that it has not been probed yet,
-    /// and `FAILED` that the VM has failed there or its state is unknown.
+    /// and `FAILED` that the VM has failed there or its state is unknown. The source *lacks its stop* if `migrate_to` has
+    /// succeeded, but the stop that ends a migration has not run there.
     record End(Node node, NodeReachability reach, NodeReport report) {
         boolean isReachable() {
             return reach == NodeReachability.REACHABLE;
@@ -112,7 +113,8 @@ final class EvidenceRules {
     }
 
     /// Returns the target if its copy must be stopped should the source never answer. After a failed migration that copy may
-    /// be paused and incomplete, and a probe would still report it as running.
+    /// be paused and incomplete, and a probe would still report it as running. A recurring monitor clears the suspicion,
+    /// because it never runs for a leftover.
     Optional<Node> suspectCopy() {
         boolean isSuspect =
                 (attempt.isDenied() || mayHaveBrokenPostCopy())

@@ -18,7 +18,9 @@ import io.systole.scheduler.plan.OrderFlag;
 /// inside, all between the bundle's milestones (pseudo-actions such as "start" and "running").
 ///
 /// The orders and their flags are Pacemaker's. `GATE` blocks the later action if the earlier one can't run. The `SHOWS_`
-/// flags put a milestone into the graph when an action next to it is required. [OrderFlag] defines all flags.
+/// flags put a milestone into the graph when an action next to it is required. `CLUSTER_MADE` marks an order as the
+/// scheduler's own, which is not dropped as contradicting a guest node. [OrderFlag] defines all flags.
+///
 /// `lifecycle.order(a, x, b, y, …)` puts task `x` of `a` before task `y` of `b`, and `lifecycle.of(a)` adds the orders
 /// within `a`, such as its stop before its start.
 final class BundleOrders {
@@ -72,6 +74,7 @@ final class BundleOrders {
         lifecycle.order(inner, STOPPED, bundle, STOPPED, OrderFlag.SHOWS_THEN);
         lifecycle.of(inner);
         if (!bundle.isPromotable()) return;
+        // Like a promotable clone, the bundle restarts in the sequence demote, stop, start, promote.
         new CloneOrders(lifecycle).restartOrders(bundle);
         lifecycle.order(bundle, DEMOTE, inner, DEMOTE, OrderFlag.SHOWS_FIRST);
         lifecycle.order(inner, DEMOTED, bundle, DEMOTED, OrderFlag.SHOWS_THEN);

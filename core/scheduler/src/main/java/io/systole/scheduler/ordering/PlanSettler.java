@@ -30,11 +30,13 @@ public final class PlanSettler {
         Policy policy = situation.inventory().policy();
         var needs = new Needs(planning.constraints());
         var relations = new OrderRelations(draft, assignment);
+        // The orders between starts and stops also apply to the migrations that may replace them.
         var orders = new MigrationOrderTranslator(situation).expand(draft.orders());
         for (var order : orders) relations.apply(order);
         if (policy.has(Behavior.ORDER_AROUND_MIGRATIONS)) {
+            // A migration waits until its target is ready, and keeps its colocations satisfied. A
+            // stop waits for the probes of the resource's dependencies and local dependants.
             new MigrationTargetOrders(draft, assignment).add();
-
             new ColocatedMigrations(draft, needs).add(assignment);
             ProbesBeforeStops.add(draft, planning.situation(), needs);
         }
@@ -47,6 +49,7 @@ public final class PlanSettler {
         for (Action action : List.copyOf(draft.actions()).reversed())
             blocking.spread(action, propagation);
 
+        // What is ordered after the stop of a resource also waits for that resource's probes.
         new ProbeOrders(draft, situation, assignment, relations).add(orders);
         // A single run, as under `pacemaker`, may miss resources that depend on one member of a
         // group.
@@ -55,7 +58,8 @@ public final class PlanSettler {
         // If restarts of dependants are added, their effects must be propagated too.
         if (policy.has(Behavior.RESTART_AFTER_BOOT) && new RestartsAfterBoot(planning, needs).add())
             propagation.runUntilSettled();
-        // Finally, break the cycles in which actions would wait for each other.
+        // Finally, break the cycles in which actions would wait for each other. `inputs` tells
+        // which relations really make an action wait.
         var inputs = ActionSelection.inputs(situation, assignment);
         new EvacuationLoops(draft, situation, assignment, inputs).disable();
         if (policy.has(Behavior.RESOLVE_STUCK_ACTIONS))

@@ -71,7 +71,7 @@ public final class RestartsAfterBoot {
 
     /// Orders the probes of a dependant that seems to be down before the boots. A probe that finds the dependant running
     /// ends the transition, so that the next plan can stop the dependant before the boot. `YIELDS` drops an order that
-    /// would close a cycle.
+    /// would close a cycle. The boots of clone instances don't wait for these probes.
     private void orderProbesBeforeBoots(Primitive dependant) {
         for (Action boot : boots(dependant))
             if (!(boot.primitive().orElseThrow().top() instanceof Clone))
@@ -92,7 +92,8 @@ public final class RestartsAfterBoot {
                 && !assignment.holds().keepsRunning(dependant);
     }
 
-    /// Returns the starts of the resource's dependencies that are down, or none if one of them stays down.
+    /// Returns the starts of the resource's dependencies that are down, or none if one of them stays down. Only
+    /// dependencies by an ordering count, and of these neither bundles nor those that involve the promoted role.
     private List<Action> boots(Primitive dependant) {
         var boots = new ArrayList<Action>();
         for (Need need : needs.of(dependant)) {

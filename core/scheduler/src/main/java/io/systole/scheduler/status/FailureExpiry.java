@@ -18,6 +18,8 @@ import java.util.Optional;
 ///
 /// The rules are those of Pacemaker. A failure is old when `failure-timeout` has passed. For the connection to a remote
 /// node, `reconnect_interval` takes the place of that timeout.
+///
+/// Beside the last result, a history keeps a resource's last failure in an entry of its own (`isLastFailure`).
 final class FailureExpiry {
     private final SituationBuilder builder;
     private final FailureCounts counts;
@@ -59,6 +61,7 @@ final class FailureExpiry {
             if (unexpiredFailures == 0) reasonToClear = Optional.of("it expired");
             else expired = false;
         } else if (expired && entry.isLastFailure() && reconnects) {
+            // As in Pacemaker, such a connection is cleared even though it has no fail count.
             reasonToClear = Optional.of("reconnect interval is set");
         }
         if (reasonToClear.isEmpty() && !expired && isCauseChanged(resource, node.node, entry)) {

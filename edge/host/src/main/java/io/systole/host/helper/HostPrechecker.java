@@ -91,6 +91,7 @@ final class HostPrechecker {
             }
         for (Path mount : files.hungMounts())
             results.add(new Found(VmFinding.ALL, Kind.MOUNT_HANGS, mount.toString()));
+        // The last trial may have shown that libvirt is not allowed to run the hook.
         hook.refusal()
                 .ifPresent(it -> results.add(new Found(VmFinding.ALL, Kind.HOOK_REFUSED, it)));
         return results;
@@ -135,6 +136,7 @@ final class HostPrechecker {
             results.add(new Found(id, Kind.OWN_DEFINITION, /* subject= */ ""));
         Path autostart = autostarts.getOrDefault(local.driver(), Map.of()).get(domain);
         if (autostart != null) results.add(new PrecheckResult.Autostarts(id, autostart.toString()));
+        // The hypervisor would start the guest from saved memory instead of booting it.
         if (files.exists(hypervisorFiles.savedImage().toString()))
             results.add(new Found(id, Kind.SAVED_IMAGE, domain));
         // libvirt refuses to migrate a guest of which it has snapshots.
@@ -145,8 +147,11 @@ final class HostPrechecker {
         local.definition()
                 .ifPresent(definition -> {
                     var risks = new DefinitionRisks(id, definition, storage);
+                    // These are the risks for migration and storage. `needs` tells whether the
+                    // cluster starts a storage resource before the VM.
                     if (isRunning) results.addAll(risks.ofRunning(it -> cluster.needs(id, it)));
-                    // A running guest's own XML shows which state files it really uses.
+                    // Look for TPM state or UEFI variables that a stop or a move would lose. A
+                    // running guest's own XML shows which of these files it really uses.
                     Definition inEffect =
                             guests.last(domain)
                                     .filter(_ -> isRunning)

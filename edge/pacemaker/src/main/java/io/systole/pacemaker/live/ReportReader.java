@@ -33,7 +33,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Reads the hosts' reports for a [LiveCluster], and has `control` interpret them. It caches those that are polled. Thread-safe.
+/// Reads the hosts' reports from their private node attributes, for a [LiveCluster]. The module `control` interprets
+/// the texts. The progress of migrations and Xen's leftovers are cached, because callers poll them. Thread-safe.
 public final class ReportReader {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration ANSWER_POLL = Duration.ofMillis(250);
@@ -81,8 +82,9 @@ public final class ReportReader {
         }
     }
 
-    /// Returns the reports that are part of each snapshot. If they can't be read or the CIB may be out of date, that
-    /// problem is reported in place of the hosts' failing tasks.
+    /// Returns the reports that are part of each snapshot: the prechecks, the attributes that are passed on unparsed
+    /// (`ReportAttributes.TYPES`), and the hosts' failing tasks. If the reports can't be read or the CIB may be out of
+    /// date, that problem is reported in place of the failing tasks.
     ///
     /// @param connectionProblem why the CIB may be out of date
     public DaemonReports reports(Element document, Optional<String> connectionProblem) {
