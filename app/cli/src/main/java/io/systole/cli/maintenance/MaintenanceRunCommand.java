@@ -80,12 +80,13 @@ final class MaintenanceRunCommand extends ClusterCommand {
                 change.noWait.isGiven()
                         ? new HostWork(work.given(), reboot.isGiven())
                         : HostWork.of(work.given(), reboot.isGiven());
-        // Refuse a second run before the driver takes the `RunLease`, which the command of the
-        // first run may hold.
+        // `MaintenanceDriver` leads the run to its end, and holds a lease that shows the cluster
+        // that this command is alive. Refuse a second run before it takes the first run's lease.
         requests.objection().ifPresent(MaintenanceRunCommand::fail);
         var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, MaintenanceRun.begin(cluster.document(), names));
         if (change.noWait.isGiven()) {
+            // This command ends now, so the cluster must not expect a lease from it.
             requests.run(plan, hostWork.runOptions(/* hasCommand= */ false))
                     .ifPresent(MaintenanceRunCommand::fail);
             execution.print(

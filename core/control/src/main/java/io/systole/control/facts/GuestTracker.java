@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 /// Classifies the differences between a host's guests and their definitions: outdated disks, pending edits, or findings for the
 /// operator. The guest counts as right, unless somebody has edited the definition for the next start.
 ///
-/// `GuestFollower` calls this for each report of its host, and writes the verdicts to the CIB.
+/// `GuestFollower` calls this for each report of its host, and writes the verdicts to the CIB. A report compares one guest
+/// with the host's *file*, its copy of the definition, and has that file's digest. An edit is noted with the digest from
+/// before it, and has *reached* a file that has another digest.
 public final class GuestTracker {
     /// @param notes   what the CIB should say
     /// @param isEdited the file has just been edited by hand

@@ -56,7 +56,8 @@ final class DowntimeTracker {
     /// Begins a downtime for each resource that ran only on a host that was lost or fenced.
     void follow(HostEvent event) {
         event.resources().forEach(resource -> hostsOf(resource).add(event.host()));
-        // The event lists no clones, so after a loss or fencing all resources leave the host.
+        // The event lists what went down with the host, but no clones. So after a loss or fencing
+        // all known resources leave the host, and after any other event only the listed ones.
         boolean gone = event.what() == HostEvent.Kind.LOST || event.what() == HostEvent.Kind.FENCED;
         for (String resource : gone ? List.copyOf(hostsByResource.keySet()) : event.resources())
             leave(resource, event.host(), Cause.LOST, event.at());

@@ -50,8 +50,8 @@ final class BlockedWork {
     }
 
     /// Returns the recoveries that could begin now, but have not, while nothing but migrations is running. If this state lasts,
-    /// the transition with these recoveries has been aborted. A recovery that is planned to follow a migration does not count,
-    /// unless a fencing was due when the migration began.
+    /// the transition with these recoveries has been aborted, and they wait for the migrations to end. A recovery that
+    /// the plan orders after a migration would wait anyway. It counts only if a fencing was due when the migration began.
     List<UrgentWork> stalled() {
         if (due.isEmpty()
                 || !due.stream().allMatch(it -> it.work() instanceof UrgentWork.Recovery)

@@ -20,6 +20,7 @@ import java.util.Optional;
 public record CheckService(String resource, Optional<ServiceCheck> check)
         implements ResourceRequest {
 
+    /// Makes the change without a given snapshot. It needs one only to read the VM's effective settings, not for a plan.
     @Override
     public Element in(Element document, Instant now) {
         return in(new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
@@ -30,6 +31,7 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
         Element changed =
                 check.map(it -> it.in(cluster, resource))
                         .orElseGet(() -> ServiceCheck.removed(cluster, resource));
+        // The `--reason` of an earlier request does not apply to this change.
         return ResourceSettings.withoutReason(changed, resource);
     }
 

@@ -67,7 +67,7 @@ record OriginSearch(
 
     /// Returns the failure behind the cause. If the resource has failed or lost its host, that is its own latest failure.
     /// If it is moved or can't run, that is the first failure among the reasons whose resource has not been stopped since
-    /// (`IN_DOUBT`).
+    /// (`IN_DOUBT`, which here applies to any failed resource, not only to a VM after a migration).
     private Optional<Reason.Failure> failure(
             List<Reason> reasons, String resource, InterruptionCause cause) {
         var all =
@@ -120,11 +120,13 @@ record OriginSearch(
         };
     }
 
-    /// Returns whether the input shows a migration of the resource that has begun, but has not been cleaned up yet.
+    /// Returns whether the input shows a migration of the resource that has begun, but is not cleaned up yet. That is so
+    /// if it is under way (it has a `route`, or a pending step), has left the VM in doubt, or lacks the stop of a leftover.
     private boolean hasUnfinishedMigration(String resource) {
         return ResourceExcerpt.observe(input.document(), resource, input.at()).stream()
                 .anyMatch(state ->
                         switch (state.migration()) {
+                            // A failed probe leads to this state, too, without any migration.
                             case MigrationState.Arrived it -> it.hasMigrated();
                             // These states are in doubt, too, but no migration is recorded.
                             case MigrationState.PossiblyCopying _, MigrationState.Stray _ -> false;

@@ -126,7 +126,8 @@ final class PlacedResources {
                         ? Kind.FENCE_DEVICE
                         : vms.contains(id) ? Kind.VM : Kind.SERVICE;
         List<NodeName> hosts = shownHosts(id, status);
-        // After a blocked migration, the host is the end on which the resource probably runs.
+        // With `on-fail=block` a failed migration blocks the resource. Its host is then the source
+        // or the target, whichever probably runs it.
         Optional<NodeName> host =
                 status.blockedMigration()
                         .map(BlockedMigration::likely)
@@ -147,6 +148,7 @@ final class PlacedResources {
                 Optional.ofNullable(homes.get(group.orElse(id))).filter(it -> !hosts.contains(it));
         // The resource that is stopped on request, and so keeps this one from starting.
         Optional<String> awaited = state == State.DOWN ? stops.awaitedBy(id) : Optional.empty();
+        // A kept change of parameters is shown until the next start.
         // Adding a service check changes a parameter, too, but needs no restart.
         boolean isChanged =
                 status.keptAfterChange()
@@ -246,6 +248,8 @@ final class PlacedResources {
             default -> {
                 if (status.migration().isInDoubt()) yield State.MIGRATING;
                 if (status.serviceWait().isPresent()) yield State.STARTING;
+                // `missedAfterChange`: the host can't find the resource with its changed
+                // parameters, but it may still run with the old ones.
                 if (!hosts.isEmpty())
                     yield status.missedAfterChange() ? State.UNKNOWN : State.RUNNING;
                 if (status.disabled()) yield State.DISABLED;
@@ -260,6 +264,7 @@ final class PlacedResources {
         if (status.migration() instanceof MigrationState.Stray it) return Optional.of(it.brief());
         if (status.blockedMigration().isPresent())
             return status.blockedMigration().map(BlockedMigration::because);
+        // `doubt` describes to an operator why it is unclear where or whether the VM runs.
         if (status.doubt().isPresent() && !lost.containsAll(status.nodes()))
             return status.doubt().map(it -> it.because() + ". " + it.advice());
         if (state == State.UNKNOWN

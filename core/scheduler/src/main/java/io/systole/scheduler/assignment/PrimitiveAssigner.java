@@ -40,6 +40,7 @@ final class PrimitiveAssigner {
     /// Places the primitive unless it is placed already, and returns its node.
     ///
     /// @param wanted a node that is taken if its score is as high as the best
+    /// @param mode   `FINAL` if a resource without a node is to be stopped; `TENTATIVE` for an attempt that may be undone
     Optional<Node> assign(Primitive primitive, Optional<Node> wanted, AssignmentMode mode) {
         Collective parent = primitive.parent().orElse(null);
         // A member or instance is placed as a part of its parent, which usually places it, too.
@@ -96,6 +97,7 @@ final class PrimitiveAssigner {
         ColocationScores.Effect effect = context.colocationScores.apply(colocation, primitive);
         builder.changePriority(primitive, effect.priority());
         builder.changeScores(primitive, effect.scores());
+        // `evict` leaves the resource without a node, whatever the mode.
         if (effect.unplaceable()) builder.evict(primitive);
         if (mayBeIgnored && !builder.hasOpenNode(builder.scores(primitive)))
             builder.changeScores(primitive, before);
@@ -276,8 +278,8 @@ final class PrimitiveAssigner {
         boolean inUniqueClone =
                 primitive.parent().orElse(null) instanceof Clone clone && clone.isUnique();
         var condition = builder.of(current);
-        // The current node must be able to run resources; otherwise its own `recordScore` is
-        // negative.
+        // `recordScore` is a score of the node itself, not of a resource for it. It is negative if
+        // the node can't run anything.
         return !inUniqueClone
                 && (highest.points() > 0
                         || !context.rebalancing.isWorthwhile(primitive, current, best))

@@ -16,8 +16,10 @@ import java.util.Optional;
 /// @param unconfirmed the target, if the arrival is only assumed: the resource runs there and no longer on the source, but no
 ///                    arrival was recorded and no [ArrivalMonitor] has run since. An incompletely migrated domain would give the
 ///                    same probe results
-/// @param suspectCopy the node on which the resource must be stopped if the source can't be probed after all
-/// @param isDamaged   the resource seems to run, but must be restarted
+/// @param suspectCopy the target, if its domain may be paused and incomplete, which a probe would still report as running.
+///                    The resource must be stopped there if the source can't be probed after all
+/// @param isDamaged   the resource seems to run, but must be restarted, because after a failed post-copy migration the
+///                    guest on the source may be paused for ever
 public record MigrationConclusion(
         Map<Node, Place> places,
         Gap gap,
@@ -45,7 +47,7 @@ public record MigrationConclusion(
         ARRIVAL,
         /// The end of a memory transfer that continues although `migrate_to` was killed.
         END_OF_COPY,
-        /// A reliable probe of the target, whose agent can't look for the guest.
+        /// A reliable probe of the target, whose agent can't look for the guest, for example without the domain XML.
         SIGHT_OF_TARGET
     }
 

@@ -31,11 +31,14 @@ public final class Preferences {
             if (location.discovery() == ResourceDiscovery.EXCLUSIVE)
                 builder.markExclusive(location.resource());
 
+        // Resources with `on-drain=stop` stay stopped while their node is drained.
         DrainStops.apply(builder);
+        // With `shutdown-lock`, resources wait for the return of a node that was shut down.
         var locks = ShutdownLocks.apply(builder);
         LocationScores.apply(builder);
         Stickiness.apply(builder);
         FailureThresholds.applyWithExclusiveDiscovery(builder);
+        // Some resources, such as fence devices, can't run on remote or guest nodes.
         NodeKindLimits.apply(builder);
         // A resource whose migration is not over is confined to the node where it is or will
         // arrive.

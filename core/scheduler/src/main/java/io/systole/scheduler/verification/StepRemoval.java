@@ -91,7 +91,7 @@ final class StepRemoval {
     }
 
     /// Whether `earlier` only prepares the step, and so is removed together with the step. Thus no resource is stopped for a
-    /// start that will not come, and no instance is notified of a change that will not happen.
+    /// start that will not come, and no monitor is cancelled and no instance notified for a change that will not happen.
     private static boolean prepares(Step earlier, Step step) {
         if (!changesRole(step)) return false;
         if (earlier.operation().equals(Task.NOTIFY)) return true;
@@ -130,6 +130,7 @@ final class StepRemoval {
     }
 
     /// Whether the resource is down after a failure, or one of its copies has failed or is on a node that must be fenced.
+    /// The copies are looked up by the id that constraints use, so they include the other instances of a clone.
     private boolean replacesLoss(Primitive resource) {
         boolean wasStoppedAfterFailure =
                 !situation.of(resource).isActive()

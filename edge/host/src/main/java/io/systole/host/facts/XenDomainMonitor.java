@@ -34,7 +34,10 @@ import java.util.function.Supplier;
 /// Not thread-safe.
 public final class XenDomainMonitor {
     private final RootHelper helper;
+
+    /// Hashes the CIB's configuration for the helper, which reads the configuration again only if the hash has changed.
     private final ConfigurationToken token = new ConfigurationToken();
+
     private final PacemakerTools tools;
     private final Supplier<Element> document;
     private final InstantSource clock;
@@ -76,7 +79,8 @@ public final class XenDomainMonitor {
         List<XenDomainReport> all = List.of();
         try {
             all = poll(thisHost);
-            // A domain is unusual if it is paused or in transit.
+            // A domain is unusual if it is paused, or in transit: in a state that should occur
+            // only during a migration.
             for (XenDomainReport report : all)
                 if (thisHost.isSame(report.host().value()) && report.domain().isUnusual())
                     messages.addAll(handle(report, all));
@@ -124,6 +128,7 @@ public final class XenDomainMonitor {
         List<XenDomain> domains = listed.stream().flatMap(it -> it.asXenDomain().stream()).toList();
         if (received.isEmpty() && domains.stream().noneMatch(XenDomain::isUnusual))
             return List.of();
+        // Clones are left out: a clone's guest on one host says nothing about that on another.
         List<String> uncloned = new XenResources(after, clock.instant()).names();
         var resources = new HashMap<String, String>();
         for (ListedDomain it : listed)
