@@ -109,7 +109,8 @@ final class MissedHistory {
             boolean allAnswered = true;
             if (self.isPresent())
                 for (var other : others.entrySet())
-                    allAnswered &= fillGapsFrom(self.get(), other.getKey(), other.getValue(), isLast);
+                    allAnswered &=
+                            fillGapsFrom(self.get(), other.getKey(), other.getValue(), isLast);
             if (!isLast || !allAnswered) return;
             // No request has failed. A gap is still reported if there was no host to ask. The time
             // before this journal began is only requested, and does not count as a gap here.

@@ -64,7 +64,8 @@ final class DomainInventory {
                 domainNamesByFile
                         .computeIfAbsent(it.file(), _ -> new ArrayList<>())
                         .add(it.domain());
-        // `XEN_FILE` is any file below /etc/xen that names the domain, even one unknown to the cluster.
+        // `XEN_FILE` is any file below /etc/xen that names the domain, even one unknown to the
+        // cluster.
         List<DomainFact> facts =
                 wanted.stream()
                         .flatMap(it -> about(it, Fact.DEFINED, Fact.RUNNING, Fact.XEN_FILE))

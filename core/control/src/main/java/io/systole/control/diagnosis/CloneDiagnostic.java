@@ -27,8 +27,10 @@ final class CloneDiagnostic {
 
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
         var diagnostic = new CloneDiagnostic(cluster);
-        // The audit simulates the drain and loss of each host, unless that would take too long. Under
-        // the policy `pacemaker` it already reports the restarts that a missing `interleave` causes.
+        // The audit simulates the drain and loss of each host, unless that would take too long.
+        // Under
+        // the policy `pacemaker` it already reports the restarts that a missing `interleave`
+        // causes.
         if (cluster.snapshot().policy() == Policy.CONTINUITY || cluster.audit().isEmpty())
             diagnostic.withoutInterleave().map(diagnostic::missingInterleave).forEach(found);
         CibValues.entries(cluster.document(), "constraints")

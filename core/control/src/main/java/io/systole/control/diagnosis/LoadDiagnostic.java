@@ -40,7 +40,8 @@ final class LoadDiagnostic {
     /// what follows from it, such as missed prechecks.
     static List<NodeName> silentHosts(DiagnosisContext cluster) {
         var hosts = new ArrayList<>(withoutReport(cluster));
-        // The status has the failures from the hosts' reports, and adds one for each host whose load
+        // The status has the failures from the hosts' reports, and adds one for each host whose
+        // load
         // report is outdated for no known cause. Only the added ones count here.
         for (TaskFailure failure : cluster.status().failures())
             if (!cluster.snapshot().reports().failures().contains(failure))

@@ -42,7 +42,9 @@ final class ClusterChanges {
         for (PastOperation operation : earlier)
             ends.follow(
                     operation,
-                    operation.isPending() ? presenceBefore(operation, earlier, at) : Holds.RESOURCE);
+                    operation.isPending()
+                            ? presenceBefore(operation, earlier, at)
+                            : Holds.RESOURCE);
         // Only the state is taken from the first CIB; its events are dropped.
         membership.in(first, at);
     }

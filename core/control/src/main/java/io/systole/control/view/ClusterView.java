@@ -96,7 +96,9 @@ public record ClusterView(
                 !isBusy,
                 decision.schedule().nextRetry(),
                 recheck,
-                isBusy ? staysWithoutAdvice(decision.schedule()) : findHeld.apply(decision.schedule()),
+                isBusy
+                        ? staysWithoutAdvice(decision.schedule())
+                        : findHeld.apply(decision.schedule()),
                 decision.schedule().skippedMoves(),
                 outlook);
     }

@@ -61,7 +61,8 @@ public final class EarlierConfiguration {
             for (String name : List.of(EXCHANGE, "maintenance-mode"))
                 changed = withPresentOption(changed, present, name);
         for (NodeName host : CibValues.hosts(changed).keySet())
-            for (String name : UNDER_WAY) changed = withPresentAttribute(changed, present, host, name);
+            for (String name : UNDER_WAY)
+                changed = withPresentAttribute(changed, present, host, name);
         return changed;
     }
 

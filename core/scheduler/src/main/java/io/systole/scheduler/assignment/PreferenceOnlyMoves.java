@@ -91,7 +91,8 @@ final class PreferenceOnlyMoves {
         if (!applies
                 || promoted.isBundled()
                 || mayRelocate(promoted)
-                || !promoted.primitives().stream().allMatch(it -> isPresumedOn(it, home))) return false;
+                || !promoted.primitives().stream().allMatch(it -> isPresumedOn(it, home)))
+            return false;
         // A promoted role that is itself colocated with something follows its colocation.
         if (context.partners.thisWith(promoted).stream()
                 .anyMatch(it -> it.dependentRole() == Role.PROMOTED)) return false;
@@ -116,7 +117,8 @@ final class PreferenceOnlyMoves {
 
     /// Records the skipped move for each resource that stays on `home` because of it.
     private void recordSkipped(Set<Primitive> together, Node home, SkippedMove move) {
-        for (Primitive member : together) if (isPresumedOn(member, home)) builder.note(member, move);
+        for (Primitive member : together)
+            if (isPresumedOn(member, home)) builder.note(member, move);
     }
 
     /// Returns the resource and all that must follow it by mandatory colocations.

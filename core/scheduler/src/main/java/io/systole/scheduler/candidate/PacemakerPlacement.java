@@ -153,7 +153,8 @@ public final class PacemakerPlacement {
         Holds all =
                 withDirectedMoves(running, nodes.keySet().stream(), purpose)
                         .with(/* more= */ List.of(), bansForUnplaced(purpose));
-        // The sets start from the holds of the first plan, without those that `best` has added. Only
+        // The sets start from the holds of the first plan, without those that `best` has added.
+        // Only
         // the smallest set takes over the holds of `best` on nodes on standby: a drain is no
         // emergency, so those resources may stay.
         var drainHolds =

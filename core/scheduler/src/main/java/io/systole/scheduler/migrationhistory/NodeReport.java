@@ -161,7 +161,8 @@ final class NodeReport {
             return entry.succeeded() ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;
         // Whatever a change monitor returns, the guest with the former parameters still runs.
         if (ChangeMonitor.isResult(entry)) return ProbeAnswer.RUNS;
-        // An arrival monitor runs where the VM has arrived or was found. Any failure other than "not
+        // An arrival monitor runs where the VM has arrived or was found. Any failure other than
+        // "not
         // running" describes only the service in the VM.
         return ArrivalMonitor.isResult(entry) && entry.exitCode() != ExitCode.NOT_RUNNING
                 ? ProbeAnswer.RUNS

@@ -74,7 +74,8 @@ final class BundleOrders {
         lifecycle.order(inner, STOPPED, bundle, STOPPED, OrderFlag.SHOWS_THEN);
         lifecycle.of(inner);
         if (!bundle.isPromotable()) return;
-        // Like a promotable clone, the bundle restarts in the sequence demote, stop, start, promote.
+        // Like a promotable clone, the bundle restarts in the sequence demote, stop, start,
+        // promote.
         new CloneOrders(lifecycle).restartOrders(bundle);
         lifecycle.order(bundle, DEMOTE, inner, DEMOTE, OrderFlag.SHOWS_FIRST);
         lifecycle.order(inner, DEMOTED, bundle, DEMOTED, OrderFlag.SHOWS_THEN);

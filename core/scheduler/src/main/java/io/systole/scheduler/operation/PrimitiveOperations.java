@@ -92,7 +92,8 @@ final class PrimitiveOperations {
         for (Node node : activity.migrations().leftovers()) {
             Action cleanUp = draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
             fenceIfUnreachable(cleanUp);
-            // The mark keeps this stop from making the start required, as the stop of a restart does.
+            // The mark keeps this stop from making the start required, as the stop of a restart
+            // does.
             cleanUp.markAsAbortingMigration();
             // The stop interrupts nothing if the resource has to stay on a certain node for now, or
             // is lost with its host. It then doesn't wait for the resource's dependants.

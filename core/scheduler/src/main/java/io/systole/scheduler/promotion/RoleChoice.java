@@ -131,7 +131,8 @@ public final class RoleChoice {
             addLocationScore(instance, constraint, location.get());
         for (Colocation colocation : partners.thisWith(instance))
             applyColocation(instance, colocation, helpers.colocationScores());
-        rankingPriorities.put(instance, next == Role.PROMOTED ? Score.INFINITY : summedPriority(instance));
+        rankingPriorities.put(
+                instance, next == Role.PROMOTED ? Score.INFINITY : summedPriority(instance));
     }
 
     /// Returns the bundle's locations in reverse order, then the clone's own. The order is Pacemaker's.

@@ -109,7 +109,8 @@ final class MigrationStates {
                         : List.of();
         var maybeCopying = possiblyCopying(resource).filter(_ -> inDoubt.isEmpty());
         if (maybeCopying.isPresent()) {
-            // The target of the hidden migration is unknown. So no leftover is stopped, because that
+            // The target of the hidden migration is unknown. So no leftover is stopped, because
+            // that
             // stop might hit the arriving guest.
             activity.leftovers.clear();
             return status(activity, maybeCopying.get(), /* decidesNode= */ true, failedTargets);

@@ -203,7 +203,8 @@ public final class PlanVerifier {
         var start = user.up(need.whenPromoted());
         // A copy with a pending start counts as up. If no stop is planned, the step only repeats
         // that start, which has begun already.
-        boolean isUnderWay = user.isUp(need.whenPromoted()) && user.down(need.whenPromoted()).isEmpty();
+        boolean isUnderWay =
+                user.isUp(need.whenPromoted()) && user.down(need.whenPromoted()).isEmpty();
         if (start.isEmpty() || isUnderWay || need.kind() == Kind.BESIDE) return;
         if (!areReady(used, need, start.get()) || comesLate(user, need, used, start.get()))
             notReady(start.get(), user, need);

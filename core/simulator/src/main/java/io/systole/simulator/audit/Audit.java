@@ -216,12 +216,7 @@ public record Audit(
             affected.computeIfAbsent(origin, _ -> new ArrayList<>())
                     .add(
                             new AffectedResource(
-                                    impact,
-                                    it.resource(),
-                                    root,
-                                    it.because(),
-                                    it.rules(),
-                                    goal));
+                                    impact, it.resource(), root, it.because(), it.rules(), goal));
         }
     }
 
@@ -263,8 +258,7 @@ public record Audit(
                                     origin.root(),
                                     it.because(),
                                     List.of(),
-                                    new Goal.Leaves(
-                                            InstanceName.base(it.resource()), it.node())));
+                                    new Goal.Leaves(InstanceName.base(it.resource()), it.node())));
         }
     }
 

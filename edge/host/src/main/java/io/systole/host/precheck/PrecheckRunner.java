@@ -345,7 +345,8 @@ public final class PrecheckRunner {
         List<Guest> checkable = subjects.files();
         var results = new ArrayList<PrecheckResult>();
         try {
-            results.addAll(helper.files(checkable, subjects.running(), token.of(before.document())));
+            results.addAll(
+                    helper.files(checkable, subjects.running(), token.of(before.document())));
             hasHelperFailed = false;
         } catch (IOException failure) {
             hasHelperFailed = true;
