@@ -90,6 +90,13 @@ final class MachineCluster implements AutoCloseable {
         Machine first = hosts().getFirst();
         if (hosts().size() == 1) startDebiansCluster(first);
         else createCluster(first);
+        // Until then `pcs --wait` finds nothing to wait for, and reports a resource as not running.
+        String online =
+                hosts().stream().map(Machine::name).collect(joining(" ", "Online: [ ", " ]"));
+        until(
+                "all hosts are online",
+                POLL,
+                () -> first.attempt("crm_mon --one-shot").output().contains(online));
         // Pacemaker would run one operation at a time on a machine as busy as this one.
         first.run("crm_attribute --name load-threshold --update 10000%");
         first.run("crm_attribute --type op_defaults --name timeout --update 600s");
@@ -134,7 +141,6 @@ final class MachineCluster implements AutoCloseable {
                 systemctl start pacemaker
                 virsh capabilities
                 """);
-        until("there is a DC", POLL, () -> host.attempt("crmadmin --dc_lookup").succeeded());
     }
 
     List<Machine> hosts() {
