@@ -39,11 +39,12 @@ record ConnectionTester(Programs programs, LocalVm vm) {
             return "unreachable %s %s"
                     .formatted(target, text.substring(text.lastIndexOf('\n') + 1));
         } catch (ToolException failure) {
+            // The message of a timeout names an overload of this host.
             return "untested %s %s"
                     .formatted(
                             target,
                             failure.reason() == ToolException.Reason.TIMEOUT
-                                    ? "no answer within 3 s"
+                                    ? failure.getMessage().replaceFirst("\\.$", "")
                                     : command.getFirst() + " can't be run");
         }
     }

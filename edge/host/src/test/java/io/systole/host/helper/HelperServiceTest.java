@@ -2,6 +2,7 @@ package io.systole.host.helper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.control.definition.DefinitionChecksum;
@@ -377,11 +378,11 @@ class HelperServiceTest {
     @Test
     void aConnectionWithoutAnAnswerIsNeitherGoodNorBad() throws Exception {
         virsh("*kvm1*) exec sleep 60 ;; *) echo 'error: refused'; exit 1 ;;");
-        assertEquals(
+        assertLinesMatch(
                 List.of(
                         "ok",
                         "unreachable kvm3 error: refused",
-                        "untested kvm1 no answer within 3 s"),
+                        "untested kvm1 `\\w+` did not end (within 3 s|in time; this host is overloaded)"),
                 ask("connect web kvm1 kvm3").stream().sorted().toList());
     }
 
