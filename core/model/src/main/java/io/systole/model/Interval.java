@@ -112,8 +112,8 @@ public record Interval(long millis) {
                 long number = LenientParser.integer(text.substring(from, at)).orElse(0);
                 long unit = unit(text.charAt(at), afterT);
                 if (unit == 0) return Optional.empty();
-                // The cap keeps the product from overflowing, and is above the longest interval.
-                total += Math.min(number, 1L << 32) * unit;
+                // The cap prevents an overflow, and is above the longest interval.
+                total = Math.min(total + Math.min(number, 1L << 32) * unit, 1L << 32);
                 hasPart = true;
                 at++;
             }

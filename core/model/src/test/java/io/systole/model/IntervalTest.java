@@ -58,6 +58,7 @@ class IntervalTest {
     void anIntervalIsLimitedTo32BitsOfMilliseconds() {
         assertEquals(4_294_967_295L, millis("2000h"));
         assertEquals(4_294_967_000L, millis("P1Y"));
+        assertEquals(4_294_967_000L, millis("P" + "4294967296Y".repeat(69)));
         assertEquals(4_294_967_295L, millis("9999999999999999999h"));
     }
 
