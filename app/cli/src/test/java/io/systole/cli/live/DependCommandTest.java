@@ -126,6 +126,14 @@ class DependCommandTest extends TextbookCommands {
     }
 
     @Test
+    void theKindOfAnOrderingCountsBeforeItsScore() {
+        add(
+                "constraints",
+                "<rsc_order id='theirs' first='db' then='web' kind='Mandatory' score='0'/>");
+        expectNoChange("depend web --on db", 0, "exists already");
+    }
+
+    @Test
     void aSetThatOrdersOthersTooIsLeftAlone() {
         add(
                 "constraints",

@@ -126,6 +126,7 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
         // As in Pacemaker, the score 0 is an older way to write an optional ordering.
         Kind kind =
                 switch (attribute.apply("kind").orElse("").toLowerCase(Locale.ROOT)) {
+                    case "mandatory" -> Kind.MANDATORY;
                     case "optional" -> Kind.OPTIONAL;
                     case "serialize" -> Kind.SERIALIZE;
                     default ->
