@@ -179,7 +179,7 @@ record ReviewSentences(ZoneId zone) {
             case HOST_FENCED -> its + " host " + host + " was fenced";
             case NO_QUORUM -> its + " host " + host + " had no quorum";
             case STOP_REQUESTED -> its + " stop or restart was requested";
-            case MOVE_REQUESTED -> it + " was asked to move " + host + ", and did not migrate";
+            case MOVE_REQUESTED -> it + " was asked to leave " + host + ", and did not migrate";
             case REMOVED -> it + " was removed from the configuration";
             case TICKET_LOST -> its + " ticket was revoked";
             case DEFINITION_CHANGED -> its + " definition was changed";
