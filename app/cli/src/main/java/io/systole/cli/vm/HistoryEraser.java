@@ -46,9 +46,12 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
         }
     }
 
-    /// Completes each unfinished removal of a resource ([ResourceRelease]). The cluster would stop a removed resource that
-    /// still has a history, so a removal switches `stop-orphan-resources` off. This method erases the histories,
-    /// and then restores the option.
+    /// Completes each unfinished *release*: the removal of a resource from the configuration without stopping it.
+    ///
+    /// The cluster would stop a removed resource that still has a history. So [ResourceRelease#begin] has switched
+    /// `stop-orphan-resources` off, and listed the resource in the CIB. This method erases the histories of the listed
+    /// resources, and then submits [ResourceRelease#end], which restores the option and deletes the list. It repeats both
+    /// steps until the list is gone, because the change may be refused, or another removal may extend the list.
     void endRelease() throws InterruptedException {
         for (int attempt = 1; !ResourceRelease.resources(cluster.document()).isEmpty(); attempt++) {
             List<String> resources = ResourceRelease.resources(cluster.document());

@@ -18,7 +18,8 @@ public record WhatIf(List<Request> requests, List<NodeName> lost, List<String> f
         return new WhatIf(List.of(request), List.of(), List.of());
     }
 
-    /// Returns the cluster just after these requests and failures, before any transition.
+    /// Returns the cluster just after the requests and the loss of the hosts, before any transition. The
+    /// `failedMigrations` are not applied here: [WhatIfPlanner] injects them into each transition with [#failures].
     Snapshot in(Snapshot cluster) {
         Element document = cluster.document();
         for (Request request : requests) document = request.in(cluster.with(document));
@@ -26,7 +27,9 @@ public record WhatIf(List<Request> requests, List<NodeName> lost, List<String> f
         return lost.isEmpty() ? changed : changed.withLost(lost);
     }
 
-    /// Returns the live migrations of these resources in the simulator's syntax for failing operations.
+    /// Returns the operation results that make the simulator fail the live migrations of `resources`, which are those of
+    /// the `failedMigrations` that have not failed yet. Each host is listed, because any may be the source. The syntax is
+    /// `RESOURCE_TASK_INTERVAL@HOST=EXIT_CODE`, and the exit code 1 is an agent's generic error.
     static List<String> failures(List<NodeName> hosts, Collection<String> resources) {
         return resources.stream()
                 .flatMap(resource ->

@@ -5,7 +5,7 @@ import io.systole.control.view.ClusterView;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import java.util.Optional;
 
-/// The progress of a [Request]: under way, done, or in need of the operator.
+/// The progress of a [Request]: under way, done, blocked, or done except that an emptied host must stay on.
 public sealed interface Progress {
     /// @param note what delays the request; may be empty
     record UnderWay(String note) implements Progress {}
@@ -15,10 +15,13 @@ public sealed interface Progress {
     /// The request can't be completed without the operator.
     record Blocked(String sentence) implements Progress {}
 
-    /// The hosts are empty, but not all of them may be shut down.
+    /// A drain has emptied its hosts, but shutting one of them down would do harm, for example because the quorum needs
+    /// its vote.
     record MustStayOn(String sentence) implements Progress {}
 
-    /// Returns the progress while a part of the resource is in doubt, otherwise empty.
+    /// Returns the progress of a request whose resource has a VM in doubt: [UnderWay] if waiting will end the doubt, or
+    /// else [Blocked] once the resource is settled. The result is empty if there is no doubt, and also if the doubt needs
+    /// the operator but the cluster is still working on the resource.
     static Optional<Progress> ofDoubt(ClusterView view, String resource) {
         for (UncertainVm doubt : view.uncertainVms(resource)) {
             if (doubt.endsByItself()) return Optional.of(new UnderWay(doubt.describe()));
@@ -27,6 +30,8 @@ public sealed interface Progress {
         return Optional.empty();
     }
 
+    /// Returns the progress of any request just after Pacemaker's start, when this host has not joined the cluster yet and
+    /// its CIB does not show what runs where.
     static Progress notJoined() {
         return new UnderWay("Wait a minute: " + HostStateText.NOT_JOINED + ".");
     }

@@ -79,8 +79,11 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
                 : state;
     }
 
-    /// Whether the run asks for a reboot of the host, and none has been seen. The boot id to compare with is the one noted
-    /// when the reboot began, or else that of [#REBOOT]. If that id is unknown (empty), no reboot can be recognized.
+    /// Whether the run asks for a reboot of the host, and none has been seen. A reboot shows as a change of the boot id.
+    ///
+    /// Two earlier ids may be stored. [MaintenanceRun#formerBoot] is noted when a command reboots the host itself, and
+    /// takes precedence. That of [#REBOOT] is noted with the option and again when the host has become empty, so it also
+    /// reveals a reboot by hand. If the id is unknown (the empty string), no reboot can be recognized.
     public static boolean lacksReboot(Snapshot cluster, NodeName host) {
         return MaintenanceRun.formerBoot(cluster.document(), host)
                 .or(() -> RunHostState.of(cluster.document(), host).flatMap(it -> it.value(REBOOT)))

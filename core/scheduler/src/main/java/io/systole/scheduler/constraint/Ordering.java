@@ -23,7 +23,7 @@ public sealed interface Ordering {
         OPTIONAL,
         /// Optional, but the second restarts when the first starts (`restart-type=restart`).
         RESTARTING,
-        /// The inverse of [#RESTARTING]: the dependent resource is stopped when the other stops.
+        /// The inverse of [#RESTARTING]: the dependant is stopped when its dependency stops.
         RESTARTING_INVERSE,
         /// Never at the same time.
         SERIALIZE,

@@ -41,8 +41,10 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                                                 : List.of()));
     }
 
-    /// Returns directed moves that keep all users of the node's capacity on it, if it already has a `ROOM_TAKEN` hold.
+    /// Returns directed moves that keep the users of the node's capacity on it, if it already has a `ROOM_TAKEN` hold.
     /// Holding one resource can push out the next one, and holding them one per round would use up the limited rounds.
+    /// Only the healthy resources that the last plan leaves on the node (`staysOn`) are fixed there: they are the ones that
+    /// the new hold could push out, whereas a resource that the plan moves away frees room.
     private List<DirectedMove> placementsOfNeighbours(Primitive resource, Node node) {
         boolean isRepeated =
                 review.holds().inPlace().stream()
@@ -59,8 +61,11 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                 .toList();
     }
 
-    /// Whether the service is stopped by a drain, and could then take the room of a running resource of lower priority in
-    /// the next transition. A drain is no emergency, so it must not cause that outage, even if the stop itself has consent.
+    /// Whether the service is stopped by a drain, and might then displace a running resource of lower priority in the next
+    /// transition. A drain is no emergency, so it must not cause that outage, even if the stop itself has consent.
+    ///
+    /// The test is a cautious estimate that compares no amounts: any active resource that has a lower priority and uses
+    /// some capacity counts, on whichever node it runs.
     private boolean wouldDisplaceOnceDown(Primitive service, Node from) {
         var situation = review.situation();
         return situation.of(from).isDrained()

@@ -32,9 +32,13 @@ import java.util.function.Function;
 
 /// Chooses the roles of a promotable clone's instances after they have been placed.
 ///
-/// Every instance gets a priority from its promotion score and from the locations and colocations for the role. Two things are
-/// added: the clone's own score for the instance's node, and the preferences of resources colocated with the promoted role. The
-/// instances with the highest priorities are promoted, as many as are allowed.
+/// The instances with the highest priorities are promoted, as many as are allowed. A priority is computed in two steps:
+///
+/// 1. The *summed* priority adds up the instance's promotion score, and the locations and colocations for the role.
+/// 2. The *final* priority is the clone's score for the instance's node, after the summed priorities and the preferences
+///    of resources colocated with the promoted role have been added to that score. A negative sum stays as it is.
+///
+/// The *ranking* priority is no third value: it holds the result of the latest step.
 ///
 /// The steps and their order are Pacemaker's, so that the scores are the same. `continuity` adds two exceptions: a held
 /// instance keeps its role, and so does one whose demotion would stop a service for a mere preference.
@@ -51,7 +55,8 @@ public final class RoleChoice {
     private final ColocationPartners partners;
 
     /// The priority by which each instance is ranked. An instance with a negative one is not promoted. [#prioritize] copies
-    /// it from the [#summedPriority], and [#sort] replaces it by the [#finalPriority].
+    /// it from the [#summedPriority], or sets it to infinity if the promotion is decided already. [#sort] replaces it by
+    /// the [#finalPriority].
     private final Map<Resource, Score> rankingPriorities = new HashMap<>();
 
     private RoleChoice(
@@ -84,8 +89,8 @@ public final class RoleChoice {
 
     /// Decides the next role of each instance, and records it in `builder`.
     ///
-    /// @param beforeSorting called before the instances are sorted; from then on the clone represents its bundle in
-    ///      colocations
+    /// @param beforeSorting called between the two steps of the class comment. The caller then makes `partners` apply the
+    ///      colocations of the clone's bundle, if it has one, to the clone itself, so that they count in the second step
     public static void choose(
             Clone clone,
             PromotionBuilder builder,
@@ -231,7 +236,9 @@ public final class RoleChoice {
                         .thenComparing(builder::currentRole)
                         .reversed()
                         .thenComparing(helpers.placementOrder());
-        // The order may not be transitive, so the result depends on the algorithm of the sort.
+        // The tie-breaker `placementOrder` is not transitive, because some of its criteria apply
+        // only to certain pairs, such as two active instances. So the result depends on the
+        // algorithm of the sort, and a library sort might reject the order.
         var sorted = new ArrayList<Resource>(MergeSort.sorted(builder.children(clone), order));
         for (int i = 1; i < sorted.size(); i++)
             if (staysPromoted(sorted.get(i), sorted.getFirst(), helpers))

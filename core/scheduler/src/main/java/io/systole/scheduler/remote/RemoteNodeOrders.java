@@ -25,10 +25,14 @@ import java.util.Map;
 /// it comes after the connection's start, or before its stop. If the connection can't be had, the node's fencing is
 /// requested.
 ///
-/// `side` makes one end of an order. `PLAIN` only puts two actions in sequence. With `GATE` the later action can't run
-/// unless the earlier one can, and with `PULLS_THEN` it is required if the earlier one is. `CLUSTER_MADE` is needed because
-/// any other order between a guest node and its own VM is dropped. The rules are Pacemaker's, except where they name
-/// `continuity`.
+/// The rules are Pacemaker's, except where they name `continuity`. `side` makes one end of an order, and the flags mean:
+///
+/// - `PLAIN` only puts two actions in sequence.
+/// - With `GATE` the later action can't run unless the earlier one can.
+/// - With `PULLS_THEN` the later action is required if the earlier one is.
+/// - With `PULLS_FIRST` a required stop of the connection keeps the earlier action from being part of a live migration.
+/// - With `LEAVES_FIRST` the resource leaves the node before the connection stops, and may do so live.
+/// - `CLUSTER_MADE` is needed because any other order between a guest node and its own VM is dropped.
 public final class RemoteNodeOrders {
     private final PlanDraft draft;
     private final Situation situation;
@@ -174,7 +178,9 @@ public final class RemoteNodeOrders {
             case Task.STOP, Task.MIGRATE_TO, Task.MIGRATE_FROM ->
                     orderStopOrMigration(action, node, connection, state);
             case Task.DEMOTE -> {
-                // A demotion needs an order only if the connection has to be opened first.
+                // As in Pacemaker, a demotion is ordered only if the connection has to be opened
+                // first. Unlike on a guest node, it gets no order before the connection's stop; the
+                // resource's stop, which follows the demotion, has that order.
                 if (state == RemoteState.RECONNECTING || state == RemoteState.UNKNOWN)
                     afterConnection(action, connection);
             }

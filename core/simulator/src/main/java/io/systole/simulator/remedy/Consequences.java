@@ -8,10 +8,14 @@ import java.util.Optional;
 
 /// The effects of a [Fix] on the resources, as found by simulating it.
 ///
+/// A fix must not make it harder to empty a host later, so most fixes are also tested with a drain of each host
+/// ([DrainSimulator]). In a large cluster only some hosts are tried, and the description says how many were left out.
+///
 /// @param result       the outcomes of the resources that were asked about
 /// @param besides      the other changes that happen only with the fix
 /// @param interrupted  the resources that are stopped or demoted because of the fix itself
-/// @param later        the resources that are stopped or demoted only when the what-if event occurs
+/// @param later        the resources that are stopped or demoted only when the simulated event that was asked about,
+///                     such as a drain, occurs
 /// @param untriedHosts the number of hosts whose drain was not simulated, because the cluster is too large
 public record Consequences(
         List<Outcome> result,

@@ -24,6 +24,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the scheduler on copies of one CIB with remedies applied, and caches the plan for each combination.
+///
+/// Plans are compared by their [Outcome]s, one per primitive. `before` and `after` are its nodes, and `change` is what the
+/// plan does to it, if anything. It is `disturbed` if the plan stops or demotes it, even briefly, and `healthy` if it runs
+/// after the plan with no failure left to recover.
 final class RemedySimulator {
     /// From this many resources on, probe results make up most of a CIB, so they are removed from the copies.
     private static final int LARGE = 200;
@@ -44,7 +48,8 @@ final class RemedySimulator {
     /// The result of simulating some remedies.
     ///
     /// @param lasts whether each requested move happens as requested, and is not undone afterwards
-    /// @param earlier the changes of the transition that precedes the schedule, if any
+    /// @param earlier the changes of the first transition, if `schedule` is the second one (see [#withNextTransition]);
+    ///     otherwise empty
     record Attempt(Schedule schedule, boolean lasts, List<Outcome> earlier) {}
 
     RemedySimulator(Schedule original) {
@@ -59,11 +64,13 @@ final class RemedySimulator {
         return original;
     }
 
+    /// Returns the simulator that tests whether a remedy would make a later drain of some host worse.
     DrainSimulator drains() {
         if (drains == null) drains = new DrainSimulator(original);
         return drains;
     }
 
+    /// Returns which constraints the original plan respects, so that a remedy which breaks one can be rejected.
     ConstraintEffects effects() {
         if (effects == null) effects = original.explanation().constraintEffects();
         return effects;
@@ -110,7 +117,6 @@ final class RemedySimulator {
     List<Outcome> changes(List<Remedy> remedies) {
         var withoutRemedies =
                 outcomes.stream().map(RemedySimulator::comparableParts).collect(Collectors.toSet());
-        // An outcome is `healthy` if the resource runs after the plan, with no failure to recover.
         var startedOriginally = originalNames(it -> it.before().isEmpty() && it.healthy());
         Attempt attempt = of(remedies);
         return Stream.concat(
