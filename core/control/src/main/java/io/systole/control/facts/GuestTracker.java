@@ -91,7 +91,10 @@ public final class GuestTracker {
     private static OutdatedDisk withPresentImage(OutdatedDisk disk, GuestReport report) {
         boolean hasReturned =
                 report.images().contains(disk.defined()) && !report.images().contains(disk.used());
-        return hasReturned ? new OutdatedDisk(disk.target(), disk.used(), disk.defined()) : disk;
+        return hasReturned
+                ? new OutdatedDisk(
+                        disk.target(), /* defined= */ disk.used(), /* used= */ disk.defined())
+                : disk;
     }
 
     /// Whether the edit has reached the file, and the guest matches it already. Any other edit is pending until the

@@ -88,7 +88,7 @@ public final class GraphWriter {
             for (PlannedInput input : plan.inputs(action)) {
                 PlannedAction first = input.action();
                 if (input.isTaken() && missing.get(first.id()))
-                    missingSteps.put(first.id(), steps.write(first, /* arrives= */ false));
+                    missingSteps.put(first.id(), steps.write(first, /* followsArrival= */ false));
             }
         }
         return List.copyOf(missingSteps.values());

@@ -166,7 +166,7 @@ final class MigrationReader {
                             case Task.STOP -> !matchesHalves || !other.isPending();
                             default -> false;
                         })
-                .anyMatch(other -> other != entry && HistoryOrder.isNewer(other, entry));
+                .anyMatch(it -> it != entry && HistoryOrder.isNewer(it, entry));
     }
 
     /// Whether a monitor has found the resource stopped there after this entry. As in Pacemaker, that counts only if the
