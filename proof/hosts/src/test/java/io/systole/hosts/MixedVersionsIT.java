@@ -110,6 +110,16 @@ class MixedVersionsIT {
 
         // A daemon that has just started reports its load sooner.
         for (Host host : cluster.hosts()) host.run("systemctl restart systoled");
+        // Otherwise the plan may rest on an old report of the guests' former host, which its next
+        // report replaces.
+        until(
+                other + " reports the load of both guests",
+                Duration.ofSeconds(3),
+                () -> {
+                    String report =
+                            other.attempt("attrd_updater --query --name systole-load").output();
+                    return guests.stream().allMatch(it -> report.contains("|" + it.name()));
+                });
         for (Host host : cluster.hosts())
             untilAnswers(
                     host,
