@@ -135,7 +135,7 @@ public record CopyExchange(
     }
 
     private static Definition parse(Guest vm, DefinitionCopy copy) throws IOException {
-        return new DefinitionPrecheck(Definition.Kind.LIBVIRT, copy.text())
+        return new DefinitionPrecheck(Definition.Kind.of(vm.kind()), copy.text())
                 .definition()
                 .orElseThrow(() -> new IOException(file(vm) + " is invalid"));
     }
