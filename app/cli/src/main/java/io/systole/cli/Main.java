@@ -79,7 +79,7 @@ public final class Main implements Runnable {
         return Failure.IO;
     }
 
-    /// Translates a command name that is an alias to Systole's own, and tells the user about it.
+    /// Translates a command name that is an alias to Systole's own, and reports that to the user.
     private static String[] resolveAliases(String... arguments) {
         if (arguments.length == 0) return arguments;
         CommandAliases.systoleCommand(arguments[0])

@@ -53,7 +53,7 @@ public enum GuestCapability {
         return feature;
     }
 
-    /// Returns a sentence that tells an operator what it means to lack this capability.
+    /// Returns a sentence that explains to an operator what it means to lack this capability.
     public String consequence() {
         return consequence;
     }

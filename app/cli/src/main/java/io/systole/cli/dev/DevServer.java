@@ -35,7 +35,7 @@ public final class DevServer implements AutoCloseable {
                                 /* name= */ title,
                                 /* host= */ Optional::empty),
                         List.of(new Listener.Loopback(port)),
-                        // Nobody signs in on the loopback port, so no password is valid.
+                        // The loopback port needs no sign-in, so no password is valid.
                         Authenticator.REJECT_ALL);
         cluster.begin();
     }

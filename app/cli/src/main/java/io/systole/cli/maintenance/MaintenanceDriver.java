@@ -194,7 +194,7 @@ final class MaintenanceDriver {
     }
 
     /// Returns the progress of the run. It is `Done` when a host is ready for its work, or the run is paused or complete.
-    /// `Done` only ends the wait: [#follow] then tells these cases apart by the CIB.
+    /// `Done` only ends the wait: [#follow] then distinguishes these cases by the CIB.
     private Progress progressToNextWork(ClusterView view) {
         boolean isPausedForUnhealthyVms = !RunOptions.pausedFor(view.document()).isEmpty();
         if (isPausedForUnhealthyVms) return new Progress.Done("");

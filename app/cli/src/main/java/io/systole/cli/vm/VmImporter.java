@@ -202,7 +202,7 @@ final class VmImporter {
     }
 
     /// Plans the addition of one VM, and changes nothing yet. It finds the resources that provide the VM's storage, and
-    /// tells `takeover` and `copies` what they will have to do.
+    /// records in `takeover` and `copies` what they will have to do.
     ///
     /// @param takeover saves the TPM state and UEFI variables, and removes libvirt's own definition
     /// @param copies writes the definition to the hosts

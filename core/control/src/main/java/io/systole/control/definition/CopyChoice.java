@@ -46,7 +46,7 @@ public sealed interface CopyChoice {
                                 Comparator.comparingLong(
                                         it -> it.copy.version().orElseThrow().number()));
         // `a.supersedes(b)` means that Systole has written both copies, and `a` is not older. With
-        // the newest as `a`, it tells whether Systole has written `b` or it was edited by hand.
+        // the newest as `a`, it shows whether Systole has written `b` or it was edited by hand.
         Predicate<Chosen> isVersioned =
                 it -> newest.filter(best -> best.copy.supersedes(it.copy)).isPresent();
         Optional<Chosen> candidate =

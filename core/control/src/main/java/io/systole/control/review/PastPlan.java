@@ -223,7 +223,7 @@ final class PastPlan {
     }
 
     /// Classifies an outage by its origin. `HEALTHY` means that the resource was stopped although it had not failed itself,
-    /// and nobody had requested that.
+    /// although that was not requested.
     private static InterruptionAssessment.Kind kind(Outage outage, InterruptionOrigin origin) {
         boolean isOwn = origin.resource().equals(outage.resource());
         return switch (origin.trigger()) {

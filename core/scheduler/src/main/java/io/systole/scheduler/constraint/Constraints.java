@@ -145,7 +145,7 @@ public final class Constraints {
 
     /// Returns the effective colocations of every resource during placement. They are based on a copy of the index.
     ///
-    /// @param progress tells how far placement has come, on which it depends whether some colocations count
+    /// @param progress reports how far placement has come, on which it depends whether some colocations count
     public ColocationPartners partners(ColocationPartners.Progress progress) {
         return new ColocationPartners(colocations.copy(), progress);
     }

@@ -8,7 +8,7 @@ import java.util.List;
 /// Detects whether a rewrite of a history may have erased the record of an operation that is still running. A new DC replaces
 /// each history by the results that the node's controller remembers, and any DC replaces its own when a host joins. A running
 /// operation has no result yet, so it is missing until it ends. Any operation can be hidden in this way. The callers
-/// look for a start or a half of a live migration, during which the history no longer tells where a VM runs.
+/// look for a start or a half of a live migration, during which the history no longer shows where a VM runs.
 public final class HiddenOperation {
     private HiddenOperation() {}
 

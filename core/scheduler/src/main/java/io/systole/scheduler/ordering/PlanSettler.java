@@ -58,7 +58,7 @@ public final class PlanSettler {
         // If restarts of dependants are added, their effects must be propagated too.
         if (policy.has(Behavior.RESTART_AFTER_BOOT) && new RestartsAfterBoot(planning, needs).add())
             propagation.runUntilSettled();
-        // Finally, break the cycles in which actions would wait for each other. `inputs` tells
+        // Finally, break the cycles in which actions would wait for each other. `inputs` shows
         // which relations really make an action wait.
         var inputs = ActionSelection.inputs(situation, assignment);
         new EvacuationLoops(draft, situation, assignment, inputs).disable();

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class ImpactAnalysis {
     private final Situation situation;
 
-    /// Tells which resources the plan interrupts, and which it migrates live (`effects.live`).
+    /// Reports which resources the plan interrupts, and which it migrates live (`effects.live`).
     private final PlanEffects effects;
 
     private final List<Interruption> interruptions = new ArrayList<>();

@@ -147,7 +147,7 @@ final class HostPrechecker {
         local.definition()
                 .ifPresent(definition -> {
                     var risks = new DefinitionRisks(id, definition, storage);
-                    // These are the risks for migration and storage. `needs` tells whether the
+                    // These are the risks for migration and storage. `needs` shows whether the
                     // cluster starts a storage resource before the VM.
                     if (isRunning) results.addAll(risks.ofRunning(it -> cluster.needs(id, it)));
                     // Look for TPM state or UEFI variables that a stop or a move would lose. A
