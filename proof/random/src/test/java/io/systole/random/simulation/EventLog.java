@@ -5,9 +5,9 @@ import java.util.Deque;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// The last events of a walk, formatted only if they are printed.
+/// The last events of a walk, formatted only if they are printed. `-Dsystole.random.log=N` sets their number.
 final class EventLog {
-    private static final int MOST = 40;
+    private static final int MOST = Integer.getInteger("systole.random.log", 40);
 
     private final Deque<Supplier<String>> lines = new ArrayDeque<>();
 
