@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /// Edits one `node_state` of a CIB as Pacemaker does: its membership, histories and transient attributes. Simulations and the
@@ -119,7 +118,7 @@ public final class NodeStateEditor {
     ///
     /// @param emptyHistory identifies the history, and is added if the node has none with its id
     public void replaceEntries(Element emptyHistory, List<Element> entries) {
-        entries.forEach(history(emptyHistory)::put);
+        for (Element entry : entries) history(emptyHistory).put(entry);
     }
 
     public void removeEntry(Element emptyHistory, String id) {
@@ -131,16 +130,10 @@ public final class NodeStateEditor {
             historyList().children().removeIf(history -> history.has("id", resource));
     }
 
-    /// Replaces the entries of each history by the result of `rewrite`. Of new entries with the same id the last one counts. A
-    /// history without entries is removed.
-    public void rewriteHistories(Function<Element, List<Element>> rewrite) {
-        if (histories.isEmpty()) return;
-        for (MutableElement mutable : List.copyOf(historyList().children())) {
-            Element history = mutable.freeze();
-            mutable.children().clear();
-            rewrite.apply(history).forEach(mutable::put);
-            if (mutable.children().isEmpty()) removeHistory(history.id());
-        }
+    /// Deletes the section with the histories.
+    public void removeHistorySection() {
+        state.removeChildren("lrm");
+        histories.clear();
     }
 
     void record(List<String> names, RecordedOperation operation, int expected, AgentResult result) {

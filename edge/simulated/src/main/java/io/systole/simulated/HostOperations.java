@@ -3,6 +3,7 @@ package io.systole.simulated;
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.ResourceHistory;
 import io.systole.cib.status.TransitionKey;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.CibValues;
@@ -171,10 +172,26 @@ final class HostOperations {
     }
 
     /// Replaces the histories of a host by what its controller remembers. Pending operations and cancelled monitors
-    /// vanish, and an entry that a failure has replaced comes back.
-    void rewriteHistories(SimulatedHost host) {
+    /// vanish, and an entry that a failure has replaced comes back. As in Pacemaker, one change of the CIB deletes the
+    /// histories, and another writes them.
+    ///
+    /// @param inBetween is run while the host has no histories
+    void rewriteHistories(SimulatedHost host, Runnable inBetween) {
+        List<Element> histories =
+                CibValues.nodeState(cibManager.current(), host.name())
+                        .map(ResourceHistory::elementsIn)
+                        .orElse(List.of());
+        if (histories.isEmpty()) return;
+        cibManager.change(host.name(), NodeStateEditor::removeHistorySection);
+        inBetween.run();
         cibManager.change(
-                host.name(), it -> it.rewriteHistories(history -> remembered(host, history)));
+                host.name(),
+                state -> {
+                    state.addHistorySection();
+                    for (Element history : histories)
+                        state.replaceEntries(
+                                history.withChildren(List.of()), remembered(host, history));
+                });
     }
 
     /// Returns the entries of a rewritten history: the remembered results, and the monitors that still run. A monitor's entry

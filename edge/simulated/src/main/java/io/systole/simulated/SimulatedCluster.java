@@ -191,6 +191,11 @@ public final class SimulatedCluster implements Cluster {
         started.wake();
     }
 
+    /// Lets the host's daemon read the CIB now, between its ticks.
+    void updateDaemon(SimulatedHost host) {
+        daemons.ifPresent(it -> it.update(host));
+    }
+
     /// Sets a transient attribute of the host, which aborts a running transition.
     void report(NodeName host, String attribute, String value) {
         cibManager.change(host, it -> it.setAttribute(attribute, value));

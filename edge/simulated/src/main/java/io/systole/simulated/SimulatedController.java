@@ -78,15 +78,19 @@ final class SimulatedController {
         dc = Optional.of(host);
         elections++;
         for (SimulatedHost member : cluster.hosts())
-            if (member.isUp() && !cluster.isRemote(member.name()))
-                operations.rewriteHistories(member);
+            if (member.isUp() && !cluster.isRemote(member.name())) rewriteHistories(member);
         callSchedulerSoon();
     }
 
     /// Rewrites the DC's histories, because the DC rejoins whenever a host joins. The entries of pending operations vanish, but
     /// the transition still waits for their steps.
     void hostJoined() {
-        dc.map(cluster::host).ifPresent(operations::rewriteHistories);
+        dc.map(cluster::host).ifPresent(this::rewriteHistories);
+    }
+
+    /// A real daemon reads the CIB between the two steps of a rewrite only now and then. Here it always does.
+    private void rewriteHistories(SimulatedHost host) {
+        operations.rewriteHistories(host, () -> cluster.updateDaemon(host));
     }
 
     /// Drops the running transition, which the next DC does not know.

@@ -61,14 +61,23 @@ final class SimulatedDaemons {
 
     private void tick() {
         isTicking = false;
-        var snapshot =
-                new Snapshot(document.get(), time.now(), named -> named.orElse(Policy.CONTINUITY));
-        for (SimulatedHost host : hosts) {
-            if (!host.isUp()) continue;
-            MigrationSupervisor supervisor = supervisor(host);
-            supervisor.update(snapshot);
-            if (supervisor.isBusy()) wake();
-        }
+        Snapshot snapshot = snapshot();
+        for (SimulatedHost host : hosts) update(host, snapshot);
+    }
+
+    void update(SimulatedHost host) {
+        update(host, snapshot());
+    }
+
+    private void update(SimulatedHost host, Snapshot snapshot) {
+        if (!host.isUp()) return;
+        MigrationSupervisor supervisor = supervisor(host);
+        supervisor.update(snapshot);
+        if (supervisor.isBusy()) wake();
+    }
+
+    private Snapshot snapshot() {
+        return new Snapshot(document.get(), time.now(), named -> named.orElse(Policy.CONTINUITY));
     }
 
     /// Returns the host's supervisor. Each boot gets a new one, because a daemon loses its memory with its host.
