@@ -32,6 +32,11 @@ final class OrphanedMigrations {
         return !orphans.isEmpty();
     }
 
+    boolean leaves(String resource, NodeName host) {
+        return orphans.stream()
+                .anyMatch(it -> it.resource.equals(resource) && it.source.equals(host));
+    }
+
     /// Takes over a migration whose agent was killed.
     ///
     /// @param due when the copying ends; in the past if it has stalled

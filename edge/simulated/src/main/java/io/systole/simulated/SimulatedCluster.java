@@ -107,8 +107,10 @@ public final class SimulatedCluster implements Cluster {
                 new OrphanedMigrations(
                         running,
                         time,
-                        (resource, host) ->
-                                host(host).reportSoon(resource, /* exitCode= */ Optional.empty()));
+                        (resource, host) -> {
+                            host(host).reportSoon(resource, /* exitCode= */ Optional.empty());
+                            facts().wake();
+                        });
         services = new SimulatedServices(this, time);
         agents =
                 new SimulatedAgents(
@@ -122,7 +124,7 @@ public final class SimulatedCluster implements Cluster {
             hosts.put(name, new SimulatedHost(name, time, agents, setup.faults()));
         var operations = new HostOperations(this::host, cibManager, time, resources, attributes);
         controller = new SimulatedController(this, operations, time, setup.scheduling());
-        facts = new SimulatedFacts(this, time, agents);
+        facts = new SimulatedFacts(this, time, agents, orphans);
         membership =
                 new SimulatedMembership(this, time, cibManager, controller, orphans, attributes);
         resourceFaults = new ResourceFaults(this, agents, orphans);

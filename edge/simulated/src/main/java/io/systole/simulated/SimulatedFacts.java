@@ -1,7 +1,9 @@
 package io.systole.simulated;
 
 import io.systole.cib.status.HostFact;
+import io.systole.cib.status.HostFact.DomainState;
 import io.systole.control.edit.CibValues;
+import io.systole.control.facts.DomainStateFinder;
 import io.systole.control.facts.GuestName;
 import io.systole.control.facts.JobFinder;
 import io.systole.control.facts.PublishedFacts;
@@ -33,6 +35,8 @@ public final class SimulatedFacts {
     private final SimulatedCluster cluster;
     private final SimulatedTime time;
     private final SimulatedAgents agents;
+    private final OrphanedMigrations orphans;
+    private final Map<NodeName, DomainStateFinder> stateFinders = new HashMap<>();
     private final Map<NodeName, StrayFinder> strayFinders = new HashMap<>();
     private final Map<NodeName, JobFinder> jobFinders = new HashMap<>();
     private final Set<NodeName> frozen = new HashSet<>();
@@ -47,7 +51,12 @@ public final class SimulatedFacts {
     private boolean isRenewalDue;
     private boolean isConfirmationDue;
 
-    SimulatedFacts(SimulatedCluster cluster, SimulatedTime time, SimulatedAgents agents) {
+    SimulatedFacts(
+            SimulatedCluster cluster,
+            SimulatedTime time,
+            SimulatedAgents agents,
+            OrphanedMigrations orphans) {
+        this.orphans = orphans;
         this.cluster = cluster;
         this.time = time;
         this.agents = agents;
@@ -97,6 +106,7 @@ public final class SimulatedFacts {
             if (!host.isUp() || frozen.contains(name)) {
                 strayFinders.remove(name);
                 jobFinders.remove(name);
+                stateFinders.remove(name);
             } else if (CibValues.isOnline(now.document(), name) && !cluster.isRemote(name))
                 scan(now, name);
         }
@@ -113,19 +123,21 @@ public final class SimulatedFacts {
         }
     }
 
-    /// Finds one host's defects, stray guests and disk jobs, and publishes them if they have changed. Defects and jobs are
-    /// published only under `continuity`, because the other policy ignores them.
+    /// Finds one host's facts, and publishes them if they have changed. All but stray guests are published only under
+    /// `continuity`, because the other policy ignores them.
     private void scan(Snapshot now, NodeName host) {
         var defects = new ArrayList<HostFact>();
         var names = new LinkedHashMap<String, GuestName>();
         var domains = new HashMap<String, StrayFinder.State>();
         var findings = new ArrayList<PrecheckResult>();
+        var states = new LinkedHashMap<String, DomainState>();
         for (String vm : cluster.resources().vms()) {
             List<PrecheckResult> results = agents.precheck(vm, host);
             findings.addAll(results);
             for (PrecheckResult result : results)
                 if (result instanceof PrecheckResult.Lacks(_, var kind, var subject))
                     new MigrationProblem(vm, host, kind, subject).asFact().ifPresent(defects::add);
+            if (!agents.lacksDefinition(vm, host)) states.put(vm, state(vm, host));
             if (!cluster.running().isThere(vm, host)) continue;
             names.put(vm, new GuestName(vm, agents.lacksDefinition(vm, host)));
             domains.put(
@@ -144,6 +156,10 @@ public final class SimulatedFacts {
             scheduleConfirmation();
 
         var facts = new ArrayList<HostFact>(finder.reports());
+        DomainStateFinder stateFinder = stateFinders.computeIfAbsent(host, DomainStateFinder::new);
+        stateFinder.update(now.document(), now.document(), states);
+        if (!stateFinder.reports().isEmpty() && isContinuity(now))
+            facts.addAll(stateFinder.reports());
         JobFinder jobs = jobFinders.computeIfAbsent(host, _ -> new JobFinder());
         jobs.update(findings, now.now());
         if (!jobs.facts().isEmpty() && isContinuity(now)) facts.addAll(jobs.facts());
@@ -151,6 +167,14 @@ public final class SimulatedFacts {
         String value = HostFact.format(facts);
         if (!value.equals(PublishedFacts.of(cluster.document(), host)))
             cluster.report(host, HostFact.ATTRIBUTE, value);
+    }
+
+    /// Returns what the host's hypervisor says about the VM. Only migrations pause a simulated guest.
+    private DomainState state(String vm, NodeName host) {
+        if (!cluster.running().isThere(vm, host)) return DomainState.ABSENT;
+        if (orphans.leaves(vm, host) || cluster.host(host).outgoingMigration(vm).isPresent())
+            return DomainState.SENDING;
+        return cluster.running().runs(vm, host) ? DomainState.RUNNING : DomainState.INCOMPLETE;
     }
 
     /// Whether the policy is `continuity`. It is cached by epoch, because reading it costs more than the rest of a scan.

@@ -12,6 +12,7 @@ import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.ClusterReply;
 import io.systole.control.edit.Drain;
+import io.systole.control.facts.PublishedFacts;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.plan.RunPlan;
 import io.systole.control.request.ChangePlan;
@@ -511,10 +512,27 @@ class HostFactsTest {
     }
 
     @Test
+    void aCrashedGuestIsReportedUntilItsMonitorAgrees() {
+        var reported = new ArrayList<String>();
+        cluster.watch(it -> reported.add(PublishedFacts.of(it, N1)));
+        Instant crash = cluster.now();
+        cluster.resourceFaults().crash("db");
+        pass(30);
+        assertSays(reported, "db domain absent ");
+        assertEquals("", reported.getLast());
+        var without = started(DOCUMENT, Policy.CONTINUITY, false);
+        without.resourceFaults().crash("db");
+        without.runTo(crash.plusSeconds(30));
+        assertEquals(List.of(N1), cluster.running().hosts("db"));
+        Duration down = cluster.running().counters("db", cluster.now()).interruption();
+        Duration usual = without.running().counters("db", without.now()).interruption();
+        assertTrue(down.compareTo(usual) <= 0, down::toString);
+    }
+
+    @Test
     void aHealthyClusterHasNoFactsAndRecoversAsFastAsWithout() {
         List<Consumer<SimulatedCluster>> events =
                 List.of(
-                        it -> it.resourceFaults().crash("db"),
                         it -> it.cleanUp("db"),
                         it -> it.change(it.document(), Drain.begin(it.document(), N1, it.now())),
                         it -> it.membership().killController(N1),

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// A fact about a VM on one host that the VM's agent doesn't report, such as a missing disk or a stray guest. The scheduler
 /// reads it from the CIB. `systoled` keeps the facts of its host in one transient attribute, which a healthy host doesn't have:
-/// `VM running|hidden TIME DOMAIN|VM definition-missing FILE|VM busy TIME DOMAIN [DISK]`.
+/// `VM running|hidden TIME DOMAIN|VM definition-missing FILE|VM busy TIME DOMAIN [DISK]|VM domain STATE MARK`.
 public sealed interface HostFact {
     /// The name of the transient attribute. Pacemaker's tools don't show names that begin with `#`.
     String ATTRIBUTE = "#systole-facts";
@@ -108,6 +108,39 @@ public sealed interface HostFact {
         }
     }
 
+    /// The state of the VM's domain on the host, where that differs from the histories or they leave a doubt.
+    ///
+    /// The fact has no time. It describes one state of the VM's histories, and counts only while they are unchanged. So
+    /// the hypervisor was asked after every operation that the reader knows of, on any host, whatever the clocks say.
+    ///
+    /// @param mark the [OperationHistories#mark] of the VM before the hypervisor was asked
+    record Domain(String resource, DomainState state, String mark) implements HostFact {
+        /// Whether no operation of the VM has been recorded or erased since the hypervisor was asked.
+        public boolean isCurrent(OperationHistories histories) {
+            return mark.equals(histories.mark(resource));
+        }
+    }
+
+    /// What a hypervisor says about a VM's domain. Agents answer "running" in all cases but the last.
+    enum DomainState {
+        RUNNING,
+
+        /// Paused by an administrator, after an I/O error, or for an unknown reason. It may be the guest itself.
+        PAUSED,
+
+        /// Paused by a migration that this host is not sending. It lacks memory, and can't run by itself.
+        INCOMPLETE,
+
+        /// The host is sending the guest to another one, so the state of both is about to change.
+        SENDING,
+
+        ABSENT;
+
+        private String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     /// Parses the attribute. Skips unknown entries, because a later version may have written them.
     static List<HostFact> parse(String value) {
         var facts = new ArrayList<HostFact>();
@@ -119,6 +152,13 @@ public sealed interface HostFact {
     }
 
     private static Optional<? extends HostFact> parse(String resource, String kind, String rest) {
+        if (kind.equals("domain")) {
+            String[] words = rest.split(" ", -1);
+            return Stream.of(DomainState.values())
+                    .filter(it -> words.length == 2 && it.word().equals(words[0]))
+                    .findFirst()
+                    .map(it -> new Domain(resource, it, words[1]));
+        }
         if (!List.of("running", "hidden", "busy").contains(kind))
             return Stream.of(Defect.values())
                     .filter(it -> it.word().equals(kind))
@@ -145,6 +185,8 @@ public sealed interface HostFact {
                     resource + " " + defect.word() + " " + subject;
             case Busy(var resource, var seen, var job) ->
                     resource + " busy " + seen.getEpochSecond() + " " + job.format();
+            case Domain(var resource, var state, var mark) ->
+                    resource + " domain " + state.word() + " " + mark;
             case Running(var resource, var isHidden, var seen, var domain) ->
                     resource
                             + (isHidden ? " hidden " : " running ")

@@ -1,5 +1,7 @@
 package io.systole.cib.status;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.systole.cib.document.Element;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
@@ -15,9 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.zip.CRC32;
 
 /// An index of the operation histories in a CIB's status, by resource and node. It does not interpret them. Not thread-safe.
 public final class OperationHistories {
+    /// The attributes of an entry that its [#mark] covers.
+    private static final List<String> MARKED =
+            List.of("id", "transition-magic", "call-id", "last-rc-change", "crm-debug-origin");
+
     /// The `node_state` elements by node name. A name may have several.
     private final Map<String, List<NodeState>> states = new LinkedHashMap<>();
 
@@ -120,6 +127,23 @@ public final class OperationHistories {
     /// Whether no operation of the resource has completed on the node.
     public boolean isUnknownOn(String node, String resource) {
         return entries(node, resource).stream().allMatch(it -> it.exitCode() == ExitCode.NONE_YET);
+    }
+
+    /// Returns a short checksum of the resource's histories on all nodes. It changes whenever an operation begins, has a new
+    /// result, or is erased or rewritten. Hosts of different versions compare it, so the formula must not change.
+    public String mark(String resource) {
+        long sum = 0;
+        for (String node : states.keySet())
+            for (HistoryEntry entry : entries(node, resource)) {
+                var checksum = new CRC32();
+                checksum.update(node.getBytes(UTF_8));
+                for (String name : MARKED)
+                    checksum.update((" " + entry.attribute(name, "")).getBytes(UTF_8));
+                // The sum of the squares depends neither on the order of the entries, nor is it
+                // linear as a CRC is.
+                sum += checksum.getValue() * checksum.getValue();
+            }
+        return Long.toUnsignedString(sum, Character.MAX_RADIX);
     }
 
     /// Returns the names of the nodes with histories, in document order.

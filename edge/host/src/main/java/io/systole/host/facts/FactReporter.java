@@ -256,7 +256,7 @@ public final class FactReporter {
                 case HostFact.Unfit it -> {
                     if (!known.contains(it)) problems.add(MigrationProblem.of(host, it));
                 }
-                case HostFact.Busy _ -> {}
+                case HostFact.Busy _, HostFact.Domain _ -> {}
                 case HostFact.Running it -> {
                     if (logged.stream()
                             .noneMatch(old ->
