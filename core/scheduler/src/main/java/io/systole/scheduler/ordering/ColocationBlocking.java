@@ -96,7 +96,9 @@ final class ColocationBlocking {
         boolean finishesMigration =
                 situation.of(primary).isLocationUncertain()
                         && situation.of(dependent).halfDone().isPresent();
-        if (finishesMigration || keepsRunningWithout(dependent, primary)) return;
+        if (finishesMigration
+                || assignment.holds().keepsRunning(dependent)
+                || keepsRunningWithout(dependent, primary)) return;
         for (Action action : draft.all(dependent, task)) {
             if (!action.isRunnable()) continue;
             action.setRunnable(false);

@@ -101,7 +101,7 @@ final class OutageCauses {
         boolean isUsed =
                 cause.kind() == InterruptionCause.DEPENDENCY_DOWN
                         ? hasBeenUsed(resource, cause)
-                        : !isServedByAnother(resource, next) && !isWithoutPartner(resource, next);
+                        : !isServedByAnother(resource, next) && !keepsAllItHas(resource, next);
         if (isUsed) return cause;
         boolean stays = assignment.node(resource).equals(situation.currentNode(resource));
         return new Cause(
@@ -211,8 +211,9 @@ final class OutageCauses {
                 >= ordering.minimum();
     }
 
-    /// Whether the resource is only colocated with the partner, without an ordering, and has been running without the partner.
-    private boolean isWithoutPartner(Primitive resource, Primitive partner) {
+    /// Whether the resource is only colocated with the partner, without an ordering, and loses nothing by its failure: it has
+    /// been running without the partner, or is a VM beside a partner that is blocked and so stays as it is.
+    private boolean keepsAllItHas(Primitive resource, Primitive partner) {
         boolean isInOrderedGroup =
                 resource.parent().orElse(null) instanceof Group group
                         && group.isOrdered()
@@ -220,8 +221,9 @@ final class OutageCauses {
         return !isInOrderedGroup
                 && index.between(partner, resource).isEmpty()
                 && !index.colocations(resource, partner).isEmpty()
-                && Collections.disjoint(
-                        situation.of(partner).active(), situation.of(resource).active());
+                && ((resource.isMigratable() && situation.of(partner).blocked())
+                        || Collections.disjoint(
+                                situation.of(partner).active(), situation.of(resource).active()));
     }
 
     private boolean isHealthy(Primitive resource) {
