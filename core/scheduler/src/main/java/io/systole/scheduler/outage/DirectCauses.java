@@ -3,10 +3,12 @@ package io.systole.scheduler.outage;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.ConstraintIndex;
+import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.constraint.TicketEffect;
 import io.systole.scheduler.drift.Difference;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
+import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
@@ -17,6 +19,7 @@ import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.situation.NodeCondition;
@@ -33,6 +36,7 @@ final class DirectCauses {
     private final Assignment assignment;
     private final ActionPlan plan;
     private final PlanEffects effects;
+    private final Constraints constraints;
 
     /// The resources that a lost ticket bans from all nodes.
     private final Set<Resource> banned = new HashSet<>();
@@ -51,6 +55,7 @@ final class DirectCauses {
         this.assignment = effects.assignment;
         this.plan = effects.plan;
         this.effects = effects;
+        this.constraints = constraintIndex.all();
         for (TicketEffect effect : constraintIndex.all().ticketEffects())
             if (effect instanceof TicketEffect.Ban(var resource, _)) banned.add(resource);
         for (Holds.Ban ban : assignment.holds().bans())
@@ -92,7 +97,8 @@ final class DirectCauses {
 
     /// Returns the resources that take the node of `resource`, because a cheaper alternative plan sends them there
     /// ([DirectedMove.Spares]). If `resource` gets another node, only those of a higher priority count, because only a
-    /// higher priority is consent to a restart. A resource that already runs there without a failure takes nothing.
+    /// higher priority is consent to a restart. A resource that already runs there without a failure takes nothing, nor
+    /// does one that could run beside all that are there.
     List<Primitive> displacing(Primitive resource) {
         var home = situation.currentNode(resource).filter(it -> assignment.of(it).isUsable());
         if (home.isEmpty() || home.equals(assignment.node(resource))) return List.of();
@@ -107,7 +113,27 @@ final class DirectCauses {
                 .filter(it ->
                         situation.of(it).failed()
                                 || !situation.of(it).active().contains(home.get()))
+                .filter(it -> isOverfull(home.get()) || excludesResident(it, home.get()))
                 .toList();
+    }
+
+    /// Whether the node lacks the capacity to keep all its resources beside those that the plan brings.
+    private boolean isOverfull(Node node) {
+        if (situation.inventory().options().placement() == PlacementStrategy.DEFAULT) return false;
+        Utilization need = Utilization.NONE;
+        for (Resource resource : situation.inventory().all())
+            if (resource instanceof Primitive it
+                    && (situation.of(it).active().contains(node)
+                            || assignment.node(it).equals(Optional.of(node))))
+                need = need.plus(Utilization.neededBy(it));
+        return !Utilization.read(node.utilization()).suffices(need);
+    }
+
+    /// Whether the newcomer must not run with a resource that is on the node now.
+    private boolean excludesResident(Primitive newcomer, Node node) {
+        return constraints.colocations(newcomer).stream()
+                .filter(it -> it.score().isMinusInfinity())
+                .anyMatch(it -> situation.of(it.partnerOf(newcomer)).active().contains(node));
     }
 
     /// Returns the cause in the resource itself, if there is one: a failure, or a request.
