@@ -196,6 +196,19 @@ final class ImpactJudge {
         return fate(other) instanceof ResourceFate.Interrupted;
     }
 
+    /// It depends, perhaps through others, on a resource that is interrupted as its `on-drain` allows.
+    boolean followsAllowedInterruption(Primitive resource, Set<Primitive> seen) {
+        return seen.add(resource)
+                && needs.of(resource).stream()
+                        .filter(need ->
+                                need.of().stream().filter(it -> !isUnavailable(it)).count()
+                                        < need.atLeast())
+                        .flatMap(need -> need.of().stream())
+                        .filter(this::isInterrupted)
+                        .anyMatch(it ->
+                                allowsInterruption(it) || followsAllowedInterruption(it, seen));
+    }
+
     boolean hasLostDependency(Primitive resource) {
         return needs.of(resource).stream()
                 .anyMatch(

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -162,6 +163,7 @@ record PacemakerComparison(
         return facts.isHealthy(resource)
                 && (judge.hasLostPartner(resource)
                         || judge.hasLostDependency(resource)
+                        || judge.followsAllowedInterruption(resource, new HashSet<>())
                         || givesWayToShutdown(resource)
                         || judge.necessity(resource).filter(EXCEPTIONS::contains).isPresent());
     }
