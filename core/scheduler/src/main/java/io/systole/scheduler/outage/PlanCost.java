@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// *fault* is a broken rule, such as an overfilled node.
 ///
 /// A plan never replaces another that has fewer [PlanFaults] of any kind. The exception is that a drain may be delayed to start a
-/// VM that is down.
+/// VM that is down, or to spare a resource that has nothing to do with the drained node.
 ///
 /// Otherwise the losses of both plans are compared, the greatest first, and the first difference decides. A loss is greater if
 /// its resource has a higher `priority`, or the same priority and a greater [Harm]. So a running VM gives way only to a higher
@@ -41,7 +41,9 @@ public final class PlanCost {
     }
 
     /// @param isAvoidable whether another placement may prevent the loss
-    private record Loss(Primitive resource, Harm harm, boolean isAvoidable) {
+    /// @param outweighsDrain whether a drain should rather wait
+    private record Loss(
+            Primitive resource, Harm harm, boolean isAvoidable, boolean outweighsDrain) {
         static final Comparator<Loss> BY_WEIGHT =
                 Comparator.comparingInt(Loss::priority).thenComparing(Loss::harm);
 
@@ -76,7 +78,8 @@ public final class PlanCost {
                         new Loss(
                                 it,
                                 countsAsVm(it) ? Harm.VM_STAYS_DOWN : Harm.SERVICE_STAYS_DOWN,
-                                /* isAvoidable= */ analysis.assignment().node(it).isEmpty()));
+                                /* isAvoidable= */ analysis.assignment().node(it).isEmpty(),
+                                /* outweighsDrain= */ countsAsVm(it)));
         this.losses = found.stream().sorted(Loss.BY_WEIGHT.reversed()).toArray(Loss[]::new);
         this.faultCounter = faults;
     }
@@ -114,7 +117,18 @@ public final class PlanCost {
                 couldMigrate
                         || cause == InterruptionCause.DISPLACED
                         || !(cause.isForced() || cause.isRequested());
-        return new Loss(it.resource(), harm, isAvoidable && !isSurplusInstance(it, analysis));
+        var situation = analysis.situation();
+        boolean outweighsDrain =
+                harm.compareTo(Harm.SERVICE_STOPS) >= 0
+                        && !(it.resource().top() instanceof Clone)
+                        && it.cause().chain().stream()
+                                .flatMap(link -> situation.of(link).active().stream())
+                                .noneMatch(node -> situation.of(node).isDrained());
+        return new Loss(
+                it.resource(),
+                harm,
+                isAvoidable && !isSurplusInstance(it, analysis),
+                outweighsDrain);
     }
 
     /// Whether a clone instance on a drained node has nowhere to go, because each usable node keeps or gets an instance of its
@@ -164,10 +178,9 @@ public final class PlanCost {
     /// Whether this plan is better than the other. With equal losses, the plan with fewer faults costs less.
     public boolean isLowerThan(PlanCost other) {
         int byLosses = Arrays.compare(losses, other.losses, Loss.BY_WEIGHT);
-        // A drain may be delayed if fewer VMs stay down in return.
-        boolean startsMoreVms = Arrays.compare(vmsDown(), other.vmsDown(), Loss.BY_WEIGHT) < 0;
-        if (byLosses > 0 || faults().exceed(other.faults(), /* mayDelayDrain= */ startsMoreVms))
-            return false;
+        boolean mayDelayDrain =
+                Arrays.compare(outweighingDrain(), other.outweighingDrain(), Loss.BY_WEIGHT) < 0;
+        if (byLosses > 0 || faults().exceed(other.faults(), mayDelayDrain)) return false;
         return byLosses < 0 || other.faults().exceed(faults(), /* mayDelayDrain= */ false);
     }
 
@@ -185,10 +198,8 @@ public final class PlanCost {
         return faults().breaches() > other.faults().breaches();
     }
 
-    private Loss[] vmsDown() {
-        return Arrays.stream(losses)
-                .filter(it -> it.harm == Harm.VM_STAYS_DOWN)
-                .toArray(Loss[]::new);
+    private Loss[] outweighingDrain() {
+        return Arrays.stream(losses).filter(Loss::outweighsDrain).toArray(Loss[]::new);
     }
 
     private PlanFaults faults() {
