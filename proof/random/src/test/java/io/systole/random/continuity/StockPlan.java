@@ -8,6 +8,7 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.verification.PlanVerifier;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionRun;
 import java.util.ArrayList;
@@ -53,6 +54,9 @@ final class StockPlan {
         checks.check();
         return breaches.isEmpty()
                 && schedule.violations().isEmpty()
+                // Pacemaker may take a healthy VM for failed, which would excuse its stop.
+                && PlanVerifier.violations(facts.situation(), facts.constraints(), schedule.graph())
+                        .isEmpty()
                 && !checks.endsBadly()
                 && facts.primitives().stream().noneMatch(this::isMishandled);
     }
