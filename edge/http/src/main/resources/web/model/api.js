@@ -208,7 +208,7 @@ export let Move;
 export let Gap;
 
 /**
- * `cause` is `stopped`, `crashed`, or `lost` with its host. `until` is missing while it lasts.
+ * `cause` is `stopped`, `crashed`, `lost` with its host, or `unknown`. `until` is missing while it lasts.
  *
  * @typedef {{resource: string, cause: string, host: string, from: string, until: (string|undefined), startedOn: (string|undefined)}}
  */

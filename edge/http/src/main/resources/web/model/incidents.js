@@ -34,6 +34,8 @@ export function incidents({hosts = [], alarms = [], failedChecks = [], downtimes
             [...ofHost(from, `the drain of ${host} began`), ...ofHost(emptied, `${host} was empty`), ...ofHost(until, `the drain of ${host} ended`)]),
         ...downtimes.filter((it) => it.cause === 'crashed')
             .map((it) => ({at: it.from, text: `${it.resource} was found dead on ${it.host}`, kinds: ['interruptions', 'failures']})),
+        ...downtimes.filter((it) => it.cause === 'unknown')
+            .map((it) => ({at: it.from, text: `${it.resource} went down; the cluster’s records don’t show why`, kinds: ['interruptions']})),
         ...alarms.map((it) => ({at: it.at, text: `${it.resource} kept running on ${it.host} after a false alarm (${it.failure})`, kinds: ['failures']})),
         ...failedChecks.map((it) => ({
             at: it.at,

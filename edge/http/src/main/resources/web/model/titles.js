@@ -8,6 +8,7 @@ const INTERRUPTIONS = {
     lost: ['went down with its host', 'went down with their host'],
     crashed: ['crashed', 'crashed'],
     stopped: ['was stopped', 'were stopped'],
+    unknown: ['went down for an unknown reason', 'went down for unknown reasons'],
 };
 
 /**

@@ -127,7 +127,7 @@ final class Tables {
                             xen        | edit report view
                             migration  | edit report view
                             facts      | definition edit report view migration
-                            history    | secret edit report view workflow
+                            history    | secret edit report view workflow facts
                             replication | definition edit report . migration facts history
                             load       | edit report view
                             status     | quorum edit report view workflow . text migration load

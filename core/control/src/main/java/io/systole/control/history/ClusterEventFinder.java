@@ -46,15 +46,7 @@ public final class ClusterEventFinder {
     /// Advances to the next CIB, and returns the events since the previous one.
     public List<ClusterEvent> after(Element document, Instant now) {
         var events = new ArrayList<ClusterEvent>();
-        for (NodeName host : CibValues.hosts(document).keySet()) {
-            boolean isDrained = Drain.isOn(document, host);
-            if (isDrained != Drain.isOn(last, host))
-                events.add(
-                        isDrained
-                                ? new ClusterEvent.DrainBegan(host)
-                                : new ClusterEvent.DrainEnded(host));
-        }
-
+        if (!CibValues.hasSameConfiguration(last, document)) events.addAll(drains(document));
         Map<String, MigrationReport> reports = MigrationReport.all(document);
         last = document;
         // `ClusterChanges` finds what is new in this CIB. The rest of this method turns that into
@@ -76,6 +68,16 @@ public final class ClusterEventFinder {
         for (FalseAlarm alarm : news.alarms())
             events.add(new ClusterEvent.AlarmRefuted(alarm.resource(), alarm.host()));
         return events;
+    }
+
+    private List<ClusterEvent> drains(Element document) {
+        return CibValues.hosts(document).keySet().stream()
+                .filter(host -> Drain.isOn(document, host) != Drain.isOn(last, host))
+                .<ClusterEvent>map(host ->
+                        Drain.isOn(document, host)
+                                ? new ClusterEvent.DrainBegan(host)
+                                : new ClusterEvent.DrainEnded(host))
+                .toList();
     }
 
     /// Returns the hypervisor's errors for migrations whose failure has been reported already. Also remembers the new

@@ -21,7 +21,7 @@ final class DecisionDraft {
     private final Map<String, Map<Slot, PastOperation>> operations = new LinkedHashMap<>();
 
     /// For each resource that this transition starts, since when it was down.
-    private final Map<String, DowntimeTracker.Down> downs = new HashMap<>();
+    private final Map<String, Downtime> downs = new HashMap<>();
 
     /// @param decision the decision, still without its [Movement]s
     DecisionDraft(PastDecision decision) {
@@ -29,7 +29,7 @@ final class DecisionDraft {
     }
 
     /// @param down since when the resource was down, if this operation starts it
-    void add(PastOperation operation, Optional<DowntimeTracker.Down> down) {
+    void add(PastOperation operation, Optional<Downtime> down) {
         operations
                 .computeIfAbsent(operation.resource(), _ -> new LinkedHashMap<>())
                 .put(new Slot(operation.host(), operation.task()), operation);

@@ -7,7 +7,7 @@ import java.util.Optional;
 /// A period in which a resource that is not cloned ran nowhere.
 ///
 /// @param host      where it ran before
-/// @param from      for a crash, when the cluster found out
+/// @param from      for a crash or an unknown cause, when the cluster found out
 /// @param until     the end of the resource's next start, or of the probe that has found it again; empty while it is down
 /// @param startedOn the host of that start or probe
 public record Downtime(
@@ -24,7 +24,10 @@ public record Downtime(
         /// It was found dead.
         CRASHED,
         /// It went down with its host.
-        LOST
+        LOST,
+        /// The CIBs fit several causes, or show none. For example, a migration has failed, the source says "not running", and
+        /// the target is stopped without an answer.
+        UNKNOWN
     }
 
     static Downtime open(String resource, Cause cause, NodeName host, Instant from) {

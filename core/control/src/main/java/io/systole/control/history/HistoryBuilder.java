@@ -6,9 +6,8 @@ import io.systole.cib.status.MigrationReport;
 import io.systole.cib.xml.CibReader;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Builds a [ClusterHistory] from past CIBs, passed one by one and the oldest first. The series may be incomplete: the
@@ -39,17 +39,13 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     /// The running operations, by host and resource. They are marked as failed if their host goes down.
     private final Map<NodeName, Map<String, Pending>> pending = new HashMap<>();
 
-    /// When each host last had an operation or an event. Its loss is not dated earlier than that.
-    private final Map<NodeName, Instant> lastSeen = new HashMap<>();
-
     /// The migration reports, by key. A report may arrive after the result of its operation.
     private final Map<String, MigrationReport> reports = new HashMap<>();
 
-    private final DowntimeTracker downtimes = new DowntimeTracker();
-    private final PastDrainTracker drains = new PastDrainTracker();
+    /// The downtimes that have ended.
+    private final List<Downtime> downtimes = new ArrayList<>();
 
-    /// How long Corosync takes to give up a silent host, as the latest CIB with that value says.
-    private Duration lossDelay = Duration.ZERO;
+    private final PastDrainTracker drains = new PastDrainTracker();
 
     /// Finds what is new in each CIB, and remembers the earlier ones for that. Null until the first CIB.
     private @Nullable ClusterChanges changeFinder;
@@ -64,13 +60,11 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
         Element document = entry.update().document();
         JournalEntry before = last;
         last = entry;
-        lossDelay = LossDelay.of(document).orElse(lossDelay);
         reports.putAll(MigrationReport.all(document));
         if (before == null || changeFinder == null) {
             decidedLast = document;
             changeFinder = new ClusterChanges(document, entry.at());
-            downtimes.begin(document);
-            drains.follow(document, entry.at());
+            drains.follow(document, entry.at(), changeFinder.traces());
             return;
         }
         // A CIB that was read as a whole, and skips versions, means that changes were missed.
@@ -82,12 +76,22 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
         failedChecks.addAll(news.checks().failed());
         followedDisks.addAll(
                 FollowedDisks.between(before.update().document(), document, entry.at()));
-        news.hosts().forEach(event -> addHostEvent(backdated(event)));
-        for (PastOperation operation : news.operations()) addOperation(operation, before, entry);
-        // The removed copies are the incomplete domains that were stopped on the targets of failed
-        // migrations.
-        news.removedCopies().forEach(downtimes::followRemoval);
-        drains.follow(document, entry.at());
+        news.hosts().forEach(this::addHostEvent);
+        downtimes.addAll(news.downtimes());
+        for (PastOperation operation : news.operations())
+            addOperation(operation, downtimeBefore(operation, news, changeFinder), before, entry);
+        drains.follow(document, entry.at(), changeFinder.traces());
+    }
+
+    /// Returns the downtime that this operation has ended or is to end, if it is a start.
+    private static Optional<Downtime> downtimeBefore(
+            PastOperation operation, ClusterChanges.News news, ClusterChanges changes) {
+        if (!operation.is(Task.START)) return Optional.empty();
+        if (!operation.hasSucceeded()) return changes.traces().of(operation.resource()).downtime();
+        return news.downtimes().stream()
+                .filter(it -> it.resource().equals(operation.resource()))
+                .filter(it -> it.until().equals(Optional.of(operation.ended())))
+                .findFirst();
     }
 
     public ClusterHistory history() {
@@ -102,46 +106,33 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     }
 
     public Timeline timeline() {
-        if (last == null) return Timeline.EMPTY;
+        if (last == null || changeFinder == null) return Timeline.EMPTY;
         Set<String> uncloned =
                 CibReader.fromTree(last.update().document()).resources().unclonedPrimitives();
-        return new Timeline(downtimes.of(uncloned), drains.all());
-    }
-
-    /// Dates the loss of a host back to when the host fell silent. The other hosts can't change the CIB until Corosync gives the
-    /// silent host up, even if they have fenced it already.
-    private HostEvent backdated(HostEvent event) {
-        // The CIB may show the fencing first, so an event with which resources went down counts
-        // too.
-        boolean isLoss = event.what() == HostEvent.Kind.LOST || !event.resources().isEmpty();
-        if (!isLoss) return event;
-        Instant silent = event.at().minus(lossDelay);
-        Instant seen = lastSeen.getOrDefault(event.host(), silent);
-        return new HostEvent(
-                event.number(),
-                seen.isAfter(silent) ? seen : silent,
-                event.host(),
-                event.what(),
-                event.resources(),
-                event.by());
+        return new Timeline(
+                Stream.concat(downtimes.stream(), changeFinder.traces().openDowntimes().stream())
+                        .filter(it -> uncloned.contains(it.resource()))
+                        .sorted(Comparator.comparing(Downtime::from))
+                        .toList(),
+                drains.all());
     }
 
     private void addHostEvent(HostEvent event) {
         hostEvents.add(event);
-        downtimes.follow(event);
         drains.follow(event);
-        lastSeen.put(event.host(), event.at());
         var unfinished = pending.remove(event.host());
         if (unfinished != null
                 && (event.what() == HostEvent.Kind.LOST || event.what() == HostEvent.Kind.FENCED))
             unfinished.values().forEach(it -> it.draft().cutOff(it.operation(), event));
     }
 
-    private void addOperation(PastOperation operation, JournalEntry before, JournalEntry entry) {
-        lastSeen.put(operation.host(), entry.at());
+    private void addOperation(
+            PastOperation operation,
+            Optional<Downtime> down,
+            JournalEntry before,
+            JournalEntry entry) {
         var onHost = pending.computeIfAbsent(operation.host(), _ -> new HashMap<>());
         onHost.remove(operation.resource());
-        Optional<DowntimeTracker.Down> down = downtimes.follow(operation);
         if (!operation.isMovement()) return;
         DecisionDraft draft = findOrCreateDraft(operation, before, entry);
         draft.add(operation, down);

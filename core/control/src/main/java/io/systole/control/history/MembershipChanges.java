@@ -3,11 +3,11 @@ package io.systole.control.history;
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.CibValues;
 import io.systole.control.history.HostEvent.Kind;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,15 +31,25 @@ final class MembershipChanges {
     /// The latest CIB in which each host was online.
     private final Map<NodeName, Element> lastOnline = new HashMap<>();
 
-    /// Lets [#ranOn] distinguish a resource that ran on a host from the leftover of its migration.
-    private final MigrationEnds ends;
+    /// When each host last had an operation or an event. Its loss is not dated earlier than that.
+    private final Map<NodeName, Instant> lastHeard = new HashMap<>();
 
-    MembershipChanges(MigrationEnds ends) {
-        this.ends = ends;
+    /// How long Corosync takes to give up a silent host, as the latest CIB with that value says.
+    private Duration lossDelay = Duration.ZERO;
+
+    private final ResourceTraces traces;
+
+    MembershipChanges(ResourceTraces traces) {
+        this.traces = traces;
+    }
+
+    void heardOf(NodeName host, Instant at) {
+        lastHeard.put(host, at);
     }
 
     /// Advances to the next CIB, and returns the events since the previous one. The first state of a host is no event.
     List<HostEvent> in(Element document, Instant at) {
+        lossDelay = LossDelay.of(document).orElse(lossDelay);
         var events = new ArrayList<HostEvent>();
         for (Element entry :
                 document.children("status")
@@ -48,7 +58,7 @@ final class MembershipChanges {
             if (LenientParser.isTrue(entry.attribute("remote_node", ""))) continue;
             var host = new NodeName(entry.attribute("uname", entry.id()));
             State was = states.get(host);
-            State is = isRecordedAsDown(entry) ? State.OFF : state(document, host, was, at);
+            State is = isRecordedAsDown(entry) ? State.OFF : state(document, host, was);
             states.put(host, is);
             if (is == State.ONLINE) lastOnline.put(host, document);
             if (is == was || was == null) continue;
@@ -63,22 +73,34 @@ final class MembershipChanges {
                     };
             // Only a host that goes down without a shutdown takes resources with it.
             boolean isSudden = was == State.ONLINE && kind != Kind.LEFT;
+            List<String> resources = isSudden ? ranOn(host) : List.of();
+            // The CIB may show the fencing first, so that is a loss, too, if resources went down.
+            Instant when = kind == Kind.LOST || !resources.isEmpty() ? silentSince(host, at) : at;
+            heardOf(host, when);
             events.add(
                     new HostEvent(
                             Optional.of(CibVersion.of(document).toString()),
-                            at,
+                            when,
                             host,
                             kind,
-                            isSudden ? ranOn(host, at) : List.of(),
+                            resources,
                             Optional.empty()));
         }
         return events;
     }
 
+    /// Dates the loss of a host back to when the host fell silent. The other hosts can't change the CIB until Corosync gives the
+    /// silent host up, even if they have fenced it already.
+    private Instant silentSince(NodeName host, Instant noticed) {
+        Instant silent = noticed.minus(lossDelay);
+        Instant heard = lastHeard.getOrDefault(host, silent);
+        return heard.isAfter(silent) ? heard : silent;
+    }
+
     /// Returns the host's state in this CIB.
     ///
     /// @param was its state in the previous CIB; null if no CIB has shown the host yet
-    private State state(Element document, NodeName host, @Nullable State was, Instant at) {
+    private State state(Element document, NodeName host, @Nullable State was) {
         if (CibValues.isOnline(document, host)) return State.ONLINE;
         if (CibValues.hasLeft(document, host) || was == State.OFF) return State.OFF;
         // The state stays as it was in two cases. If the host is still a member, only its
@@ -90,7 +112,7 @@ final class MembershipChanges {
         boolean wasLeaving =
                 was == State.ONLINE
                         && CibValues.isShuttingDown(lastOnline.getOrDefault(host, document), host)
-                        && ranOn(host, at).isEmpty();
+                        && ranOn(host).isEmpty();
         return wasLeaving ? State.OFF : State.LOST;
     }
 
@@ -118,12 +140,10 @@ final class MembershipChanges {
     }
 
     /// Returns the uncloned resources that ran on the host when it was last online, without the leftovers of migrations.
-    private List<String> ranOn(NodeName host, Instant at) {
+    private List<String> ranOn(NodeName host) {
         Element document = Objects.requireNonNull(lastOnline.get(host));
-        return ActiveOnHost.on(document, host).stream()
+        return traces.runningOn(host).stream()
                 .filter(CibReader.fromTree(document).resources().unclonedPrimitives()::contains)
-                .filter(resource ->
-                        ends.on(host, resource, document, at) == MigrationEnds.Holds.RESOURCE)
                 .toList();
     }
 }

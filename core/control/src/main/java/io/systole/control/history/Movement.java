@@ -86,21 +86,23 @@ public record Movement(
 
     /// Adds the downtime that this start has ended. The start becomes a restart if the resource was lost with its host.
     /// A successful restart then counts from the loss.
-    Movement after(DowntimeTracker.Down downtime) {
+    Movement after(Downtime downtime) {
         if (manner != Manner.STARTED && manner != Manner.RESTARTED) return this;
+        // It may have been down for longer than is known.
+        if (downtime.cause() == Downtime.Cause.UNKNOWN) return this;
         // If changes of the CIB were missed, the loss may be dated later than the start.
-        Instant since = downtime.since().isBefore(began) ? downtime.since() : began;
+        Instant since = downtime.from().isBefore(began) ? downtime.from() : began;
         Optional<Duration> time =
                 result instanceof Result.Done(var took, _)
                         ? Optional.of(Duration.between(since, began).plus(took))
                         : Optional.empty();
-        if (downtime.lostHost().isEmpty())
+        if (downtime.cause() != Downtime.Cause.LOST)
             return new Movement(
                     resource, manner, from, to, began, result, time, /* isAfterLoss= */ false);
         return new Movement(
                 resource,
                 Manner.RESTARTED,
-                downtime.lostHost(),
+                Optional.of(downtime.host()),
                 to,
                 time.isPresent() ? since : began,
                 time.<Result>map(Result.Done::new).orElse(result),

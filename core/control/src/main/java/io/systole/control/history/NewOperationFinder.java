@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// Finds the operations in a CIB that no earlier CIB has shown. After each DC election the hosts erase their histories and write
 /// them again, partly under other ids, so comparing two CIBs would report old operations as new.
@@ -41,8 +42,9 @@ public final class NewOperationFinder {
     /// `transition-magic` and its time, and does not include the id of its entry.
     private final Map<Kind, LinkedHashSet<String>> known = new HashMap<>();
 
-    /// The elements seen last, to skip them: most of a CIB stays the same from one change to the next.
-    private final Map<String, Element> lastSeen = new HashMap<>();
+    /// The histories seen last, by the id of their host. The trees of consecutive CIBs share their unchanged elements, which
+    /// are skipped.
+    private final Map<String, List<Element>> lastSeen = new HashMap<>();
 
     /// For each host, when the newest operation of the first CIB began, by that host's clock. An operation that ended earlier is not
     /// new, even if the first CIB did not show it.
@@ -64,20 +66,29 @@ public final class NewOperationFinder {
         var found = new ArrayList<PastOperation>();
         for (Element host :
                 document.children("status").flatMap(it -> it.children("node_state")).toList()) {
-            Element before = lastSeen.put(host.id(), host);
-            // The trees of consecutive CIBs share their unchanged elements.
-            if (host != before)
-                ResourceHistory.elementsIn(host).forEach(it -> addNew(host, it, found));
+            List<Element> histories = ResourceHistory.elementsIn(host);
+            List<Element> before =
+                    Objects.requireNonNullElse(lastSeen.put(host.id(), histories), List.of());
+            if (histories != before)
+                changed(before, histories).forEach(it -> addNew(host, it, found));
         }
         found.sort(ORDER);
         return found;
     }
 
+    /// Returns the elements without those that both lists begin or end with.
+    private static List<Element> changed(List<Element> before, List<Element> now) {
+        int from = 0;
+        int shift = before.size() - now.size();
+        int to = now.size();
+        while (from < Math.min(to, before.size()) && now.get(from) == before.get(from)) from++;
+        while (to > from && to + shift > 0 && now.get(to - 1) == before.get(to - 1 + shift)) to--;
+        return now.subList(from, to);
+    }
+
     /// Adds the new operations of one resource's history to `found`. Fence devices (`stonith`) are left out.
     private void addNew(Element host, Element history, List<PastOperation> found) {
         if (history.attribute("class", "").equals("stonith")) return;
-        Element before = lastSeen.put(host.id() + " " + history.id(), history);
-        if (history == before) return;
         var name = new NodeName(host.attribute("uname", host.id()));
         for (HistoryEntry entry : ResourceHistory.of(history).entries()) {
             var operation = new PastOperation(history.id(), name, entry);

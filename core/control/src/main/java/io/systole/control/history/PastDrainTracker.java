@@ -25,41 +25,38 @@ final class PastDrainTracker {
     /// The drained hosts that were lost before they were empty.
     private final Set<NodeName> lost = new HashSet<>();
 
+    private Element last = Element.of("cib");
+
     /// Notes a drained host as lost if resources went down with it.
     void follow(HostEvent event) {
         if (!event.resources().isEmpty() && open.containsKey(event.host())) lost.add(event.host());
     }
 
     /// Begins, updates and ends the drains according to the next CIB.
-    void follow(Element document, Instant at) {
+    void follow(Element document, Instant at, ResourceTraces traces) {
+        if (!CibValues.hasSameConfiguration(last, document)) beginAndEnd(document, at);
+        last = document;
+        open.replaceAll((host, drain) -> {
+            Optional<Instant> emptied = drain.emptied();
+            // A probe may find a resource on a host that has seemed empty.
+            if (traces.mayAnyRunOn(host)) emptied = Optional.empty();
+            else if (emptied.isEmpty() && isEmptied(document, host)) emptied = Optional.of(at);
+            return new PastDrain(host, drain.from(), emptied, /* until= */ Optional.empty());
+        });
+    }
+
+    private void beginAndEnd(Element document, Instant at) {
         for (NodeName host : CibValues.hosts(document).keySet()) {
             PastDrain drain = open.get(host);
-            if (Drain.isOn(document, host)) {
-                if (drain == null)
-                    drain =
-                            new PastDrain(
-                                    host,
-                                    at,
-                                    /* emptied= */ Optional.empty(),
-                                    /* until= */ Optional.empty());
-                if (drain.emptied().isEmpty() && isEmptied(document, host))
-                    drain =
-                            new PastDrain(
-                                    host,
-                                    drain.from(),
-                                    Optional.of(at),
-                                    /* until= */ Optional.empty());
-                // After a restart of its controller, the host's resources are found one by one,
-                // so the host may only have seemed empty.
-                if (drain.emptied().isPresent() && !ActiveOnHost.on(document, host).isEmpty())
-                    drain =
-                            new PastDrain(
-                                    host,
-                                    drain.from(),
-                                    /* emptied= */ Optional.empty(),
-                                    /* until= */ Optional.empty());
-                open.put(host, drain);
-            } else if (drain != null) {
+            if (Drain.isOn(document, host))
+                open.putIfAbsent(
+                        host,
+                        new PastDrain(
+                                host,
+                                at,
+                                /* emptied= */ Optional.empty(),
+                                /* until= */ Optional.empty()));
+            else if (drain != null) {
                 ended.add(new PastDrain(host, drain.from(), drain.emptied(), Optional.of(at)));
                 open.remove(host);
                 lost.remove(host);

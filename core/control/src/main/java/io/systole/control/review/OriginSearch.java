@@ -1,6 +1,5 @@
 package io.systole.control.review;
 
-import io.systole.control.history.ResourceExcerpt;
 import io.systole.model.ExitCode;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;

@@ -20,6 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Series of documents as Pacemaker 2.1 writes them, each a second after the one before. At first `vm` runs on xen1.
 class WhatHappenedTest {
@@ -117,6 +119,12 @@ class WhatHappenedTest {
 
     private List<HostEvent> hosts() {
         return ClusterHistory.of(entries).hosts();
+    }
+
+    private List<Downtime.Cause> causes() {
+        return ClusterHistory.of(entries).timeline().downtimes().stream()
+                .map(Downtime::cause)
+                .toList();
     }
 
     private void loseXen1DuringAMigration() {
@@ -294,6 +302,41 @@ class WhatHappenedTest {
     void aVmGoesDownWithASourceThatHasNotAnsweredItsProbe() {
         result(1, "migrate_to", 1);
         result(2, "monitor", 0);
+        becomes(LOST);
+        assertEquals(List.of("vm"), hosts().getFirst().resources());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "7, 7, CRASHED",
+        "7, 1, UNKNOWN",
+        "1, 1, STOPPED",
+        "0, 0, STOPPED",
+        "1, 7, STOPPED"
+    })
+    void afterAFailedMigrationTheCauseIsKnownIfBothHostsAgree(
+            int source, int target, Downtime.Cause cause) {
+        result(1, "migrate_to", 1);
+        result(1, "monitor", source);
+        result(2, "monitor", target);
+        result(1, "stop", 0);
+        result(2, "stop", 0);
+        result(1, "start", 0);
+        assertEquals(List.of(cause), causes());
+        assertEquals(cause == Downtime.Cause.UNKNOWN, movements().getLast().down().isEmpty());
+    }
+
+    @Test
+    void aStopWhoseResultWasLostIsNoCrash() {
+        result(1, "stop", -1);
+        result(1, "monitor", 7);
+        assertEquals(List.of(Downtime.Cause.STOPPED), causes());
+    }
+
+    @Test
+    void aVmGoesDownWithAHostWhoseHistoryWasErased() {
+        operations.clear();
+        report();
         becomes(LOST);
         assertEquals(List.of("vm"), hosts().getFirst().resources());
     }

@@ -24,6 +24,10 @@ final class CheckJudge {
     private final Map<String, Integer> found = new HashMap<>();
 
     private final Set<String> seen = new HashSet<>();
+
+    /// The versions of a CIB share their unchanged elements, which are read only once.
+    private final Set<Element> visited = new HashSet<>();
+
     private boolean isWatching;
 
     CheckJudge(SimulatedCluster cluster, Consumer<String> broken) {
@@ -35,11 +39,13 @@ final class CheckJudge {
         if (isWatching) return;
         isWatching = true;
         cluster.services().keepNotes();
-        cluster.watch(document -> document.selfAndDescendants().forEach(this::notice));
+        cluster.watch(this::notice);
     }
 
     private void notice(Element element) {
+        if (!visited.add(element)) return;
         for (Element child : element.children()) {
+            if (!child.children().isEmpty()) notice(child);
             if (element.is("lrm_resource") && isFailedCheck(child))
                 notice(element.id(), child.attribute("transition-key", ""));
             if (element.is("primitive"))

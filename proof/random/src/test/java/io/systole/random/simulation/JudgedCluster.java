@@ -332,6 +332,7 @@ final class JudgedCluster {
         operations.checkEffects(cluster.now());
         operations.check(call, host, lastCheck);
         events.called(call, host);
+        timeline.called(call, host);
         dependencies.update();
         dependencies.called(call);
         delays.called(call);

@@ -14,8 +14,10 @@ import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.StepNumber;
 import io.systole.model.Task;
+import io.systole.simulated.AgentCall;
 import io.systole.simulated.ResourceCounters;
 import io.systole.simulated.SimulatedCluster;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -38,6 +40,24 @@ final class TimelineJudge {
         UNNOTICED
     }
 
+    /// @param isInDoubt whether no result had shown on which end of a migration the guest was
+    private record Outage(End end, boolean isInDoubt) {
+        boolean fits(Downtime.Cause shown) {
+            return switch (shown) {
+                case STOPPED -> end != End.CRASH;
+                case CRASHED, LOST -> end != End.STOP;
+                case UNKNOWN -> end == End.UNNOTICED || isInDoubt;
+            };
+        }
+
+        @Override
+        public String toString() {
+            return end + (isInDoubt ? " in doubt" : "");
+        }
+    }
+
+    private record Departure(NodeName source, Instant at) {}
+
     private final SimulatedCluster cluster;
     private final Layout layout;
     private final Health health;
@@ -45,7 +65,10 @@ final class TimelineJudge {
     private final HistoryBuilder history = new HistoryBuilder();
     private final Map<String, ResourceCounters> counted = new HashMap<>();
     private final Map<String, NodeName> lastHosts = new HashMap<>();
-    private final Map<String, List<End>> ends = new HashMap<>();
+    private final Map<String, List<Outage>> outages = new HashMap<>();
+
+    /// The migrations after which no result has shown where the guest is.
+    private final Map<String, Departure> inDoubt = new HashMap<>();
 
     /// They have crashed, and the cluster has not stopped them since.
     private final Set<String> awaitingNotice = new HashSet<>();
@@ -70,21 +93,36 @@ final class TimelineJudge {
             ResourceCounters before = counted.put(vm, now);
             if (before != null && now.outages() > before.outages()) {
                 boolean hasCrashed = now.crashes() > before.crashes();
-                ends(vm).add(
-                                hasCrashed || health.alarms.containsKey(vm)
-                                        ? End.UNNOTICED
-                                        : End.STOP);
+                End end = hasCrashed || health.alarms.containsKey(vm) ? End.UNNOTICED : End.STOP;
+                outages(vm).add(new Outage(end, inDoubt.remove(vm) != null));
                 if (hasCrashed && !usesPostCopy(vm)) awaitingNotice.add(vm);
             }
             NodeName last = lastHosts.get(vm);
             if (last == null || !cluster.running().hosts(vm).isEmpty()) awaitingNotice.remove(vm);
             else if (awaitingNotice.contains(vm)) {
-                if (isNoticed(vm, last)) ends(vm).set(ends(vm).size() - 1, End.CRASH);
+                if (isNoticed(vm, last))
+                    outages(vm).add(new Outage(End.CRASH, outages(vm).removeLast().isInDoubt()));
                 else if (latest(vm, last).anyMatch(it -> it.task().equals(Task.STOP)))
                     awaitingNotice.remove(vm);
             }
             cluster.running().host(vm).ifPresent(host -> lastHosts.put(vm, host));
         }
+        inDoubt.entrySet().removeIf(it -> isLocated(it.getKey(), it.getValue()));
+    }
+
+    void called(AgentCall call, NodeName host) {
+        if (call.is(Task.MIGRATE_TO) && cluster.running().runs(call.resource(), host))
+            inDoubt.put(call.resource(), new Departure(host, cluster.now()));
+    }
+
+    /// Its host has reported a success since the migration began. A probe on the target does not count: it finds a paused copy, too.
+    private boolean isLocated(String vm, Departure departure) {
+        NodeName host = lastHosts.get(vm);
+        return latest(vm, host)
+                .anyMatch(it ->
+                        it.succeeded()
+                                && it.lastChange() > departure.at().getEpochSecond()
+                                && (!it.isProbe() || host.equals(departure.source())));
     }
 
     /// Its host is lost, or a monitor there has reported that it does not run.
@@ -118,16 +156,14 @@ final class TimelineJudge {
                 .anyMatch(it -> it.attribute("value", "").contains("--postcopy"));
     }
 
-    private List<End> ends(String vm) {
-        return ends.computeIfAbsent(vm, _ -> new ArrayList<>());
+    private List<Outage> outages(String vm) {
+        return outages.computeIfAbsent(vm, _ -> new ArrayList<>());
     }
 
-    private static boolean fits(List<Downtime.Cause> shown, List<End> real) {
+    private static boolean fits(List<Downtime.Cause> shown, List<Outage> real) {
         if (real.isEmpty()) return shown.isEmpty();
-        if (shown.isEmpty()) return real.equals(List.of(End.UNNOTICED));
-        return (real.getFirst() == End.UNNOTICED
-                        || (real.getFirst() == End.STOP)
-                                == (shown.getFirst() == Downtime.Cause.STOPPED))
+        if (shown.isEmpty()) return real.size() == 1 && real.getFirst().end() == End.UNNOTICED;
+        return real.getFirst().fits(shown.getFirst())
                 && fits(shown.subList(1, shown.size()), real.subList(1, real.size()));
     }
 
@@ -140,9 +176,10 @@ final class TimelineJudge {
                             .filter(it -> it.resource().equals(vm))
                             .map(Downtime::cause)
                             .toList();
-            if (!fits(shown, ends(vm)))
+            if (!fits(shown, outages(vm)))
                 broken.accept(
-                        "the timeline shows %s for %s, and not %s".formatted(shown, vm, ends(vm)));
+                        "the timeline shows %s for %s, and not %s"
+                                .formatted(shown, vm, outages(vm)));
         }
         for (PastDrain drain : timeline.drains())
             if (drain.until().isEmpty()

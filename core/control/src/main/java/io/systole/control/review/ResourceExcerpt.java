@@ -1,4 +1,4 @@
-package io.systole.control.history;
+package io.systole.control.review;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
@@ -11,14 +11,14 @@ import java.util.List;
 
 /// Computes the scheduler's state of one resource, on a CIB without the other resources. The result is the same as for the whole
 /// CIB, except that it misses a fencing that another resource would cause.
-public final class ResourceExcerpt {
+final class ResourceExcerpt {
     private ResourceExcerpt() {}
 
     /// Always uses the policy `continuity`, because by Pacemaker's rules a resource is active on both ends of a failed migration.
     ///
     /// @param resource its id in the histories
     /// @return a state for each instance
-    public static List<PrimitiveState> observe(Element document, String resource, Instant at) {
+    static List<PrimitiveState> observe(Element document, String resource, Instant at) {
         var excerpt = CibReader.fromTree(excerpt(document, resource));
         return Scheduler.observe(excerpt, at, Policy.CONTINUITY).primitives().stream()
                 .filter(it -> it.id().equals(InstanceName.base(resource)))

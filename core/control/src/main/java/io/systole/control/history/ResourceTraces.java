@@ -1,0 +1,88 @@
+package io.systole.control.history;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.HostFact;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.CibValues;
+import io.systole.control.facts.PublishedFacts;
+import io.systole.model.NodeName;
+import io.systole.model.StepNumber;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The [ResourceTrace]s of all resources, by their ids in the histories. The instances of a clone may share one, so its
+/// downtimes mean nothing.
+final class ResourceTraces {
+    private final Map<String, ResourceTrace> traces = new TreeMap<>();
+    private final Map<NodeName, Instant> lostHosts = new HashMap<>();
+    private final List<Downtime> ended = new ArrayList<>();
+
+    /// @param operations all those of the first CIB, the oldest first
+    ResourceTraces(Element first, List<PastOperation> operations) {
+        operations.forEach(it -> follow(it, first));
+        var active = ActiveOnHost.in(first);
+        var activeHosts = new HashMap<String, List<NodeName>>();
+        for (NodeName host : CibValues.hosts(first).keySet())
+            for (String resource : active.on(host))
+                activeHosts.computeIfAbsent(resource, _ -> new ArrayList<>()).add(host);
+        traces.forEach((id, trace) -> trace.beginOn(activeHosts.getOrDefault(id, List.of())));
+        ended.clear();
+    }
+
+    ResourceTrace of(String resource) {
+        return traces.computeIfAbsent(resource, id -> new ResourceTrace(id, lostHosts, ended::add));
+    }
+
+    void follow(HostEvent event) {
+        if (event.what() == HostEvent.Kind.JOINED) lostHosts.remove(event.host());
+        if (event.what() != HostEvent.Kind.LOST && event.what() != HostEvent.Kind.FENCED) return;
+        lostHosts.putIfAbsent(event.host(), event.at());
+        traces.values().forEach(it -> it.lose(event.host(), event.at()));
+    }
+
+    /// @return the arrival of a migration, if this operation is the last of the probes that prove it
+    Optional<PastOperation> follow(PastOperation operation, Element document) {
+        ResourceTrace trace = of(operation.resource());
+        boolean mayMiss =
+                operation.saysStopped()
+                        && trace.mayRunOn(operation.host())
+                        && mayMiss(operation, document);
+        return trace.follow(operation, mayMiss);
+    }
+
+    /// Returns whether the agent does not look for the guest that runs: it has changed parameters, or lacks the definition.
+    private static boolean mayMiss(PastOperation monitor, Element document) {
+        return monitor.entry().note() instanceof StepNumber.Note.ChangeCheck
+                || HostFact.parse(PublishedFacts.of(document, monitor.host())).stream()
+                        .anyMatch(it ->
+                                it instanceof HostFact.Unfit(var vm, var defect, _)
+                                        && vm.equals(monitor.resource())
+                                        && (defect == HostFact.Defect.DEFINITION_MISSING
+                                                || defect == HostFact.Defect.OTHER_NAME));
+    }
+
+    /// Returns the resources that were last seen running on the host.
+    List<String> runningOn(NodeName host) {
+        return traces.keySet().stream().filter(id -> of(id).runsOn(host)).toList();
+    }
+
+    boolean mayAnyRunOn(NodeName host) {
+        return traces.values().stream().anyMatch(it -> it.mayRunOn(host));
+    }
+
+    /// Returns the downtimes that have ended since the last call.
+    List<Downtime> takeEndedDowntimes() {
+        var taken = List.copyOf(ended);
+        ended.clear();
+        return taken;
+    }
+
+    List<Downtime> openDowntimes() {
+        return traces.values().stream().flatMap(it -> it.downtime().stream()).toList();
+    }
+}
