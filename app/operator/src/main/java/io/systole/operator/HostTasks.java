@@ -81,6 +81,7 @@ record HostTasks(
                         tasks.task(
                                 "hypervisor", "The progress of migrations is no longer missing."),
                         log);
+        cluster.watch(reporter::notice);
         repeat(
                 "migrations",
                 Pause.of(Duration.ofSeconds(1)),

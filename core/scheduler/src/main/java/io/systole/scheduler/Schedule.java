@@ -167,21 +167,29 @@ public final class Schedule {
         return services().waits();
     }
 
-    /// Urgent work, such as a fencing or a recovery, that the plan contains.
-    ///
-    /// @param followsMigration the plan orders this work after a migration
-    public record DueWork(UrgentWork work, boolean followsMigration) {}
+    /// Returns the urgent work, such as a fencing or a recovery, that does not wait for a service.
+    public List<UrgentWork> urgentWork() {
+        return urgentWorkExcept(Set.of());
+    }
 
-    /// Returns the urgent work that does not wait for a service.
-    public List<DueWork> urgentWork() {
-        var works = candidate.urgent().works();
-        if (works.isEmpty()) return List.of();
-        Set<PlannedAction> afterMigrations = candidate.urgent().afterMigrations();
-        return works.entrySet().stream()
-                .filter(it -> !services().actions().contains(it.getKey()))
-                .map(it -> new DueWork(it.getValue(), afterMigrations.contains(it.getKey())))
+    /// Like [#urgentWork], but without the work that waits for a fencing, or for the migration of one of these VMs.
+    public List<UrgentWork> urgentWorkBeside(Set<String> migrating) {
+        return urgentWorkExcept(candidate.urgent().afterFencingOrMigrationOf(migrating));
+    }
+
+    private List<UrgentWork> urgentWorkExcept(Set<PlannedAction> waiting) {
+        return candidate.urgent().works().entrySet().stream()
+                .filter(it ->
+                        !waiting.contains(it.getKey())
+                                && !services().actions().contains(it.getKey()))
+                .map(Map.Entry::getValue)
                 .distinct()
                 .toList();
+    }
+
+    /// Returns when the plan may change although the CIB does not.
+    public Optional<Instant> recheckBy() {
+        return situation.recheckBy();
     }
 
     /// Returns the graph as a diagram, with the actions that were left out of it.

@@ -189,7 +189,7 @@ public final class SimulatedCluster implements Cluster {
                         this::document,
                         (host, value) -> report(host, MigrationReport.ATTRIBUTE, value));
         daemons = Optional.of(started);
-        watch(_ -> started.wake());
+        watch(started::changed);
         started.wake();
     }
 

@@ -52,6 +52,11 @@ final class SimulatedDaemons {
         this.reports = reports;
     }
 
+    void changed(Element changed) {
+        for (SimulatedHost host : hosts) if (host.isUp()) supervisor(host).notice(changed);
+        wake();
+    }
+
     /// Schedules the next tick. The daemons tick only while they have work, so that an idle cluster has no events.
     void wake() {
         if (isTicking) return;

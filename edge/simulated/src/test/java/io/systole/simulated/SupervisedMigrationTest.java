@@ -1,7 +1,6 @@
 package io.systole.simulated;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -41,6 +40,7 @@ class SupervisedMigrationTest {
     private static final NodeName N1 = new NodeName("n1");
     private static final NodeName N2 = new NodeName("n2");
     private static final NodeName N3 = new NodeName("n3");
+    private static final NodeName N4 = new NodeName("n4");
     private static final Fault FAILS = new Fault.Fails(Fault.Done.NOTHING);
 
     private static final String DOCUMENT =
@@ -110,6 +110,10 @@ class SupervisedMigrationTest {
 
     private void assertRecoversFromACrash() {
         migrate();
+        assertRecoversSmall();
+    }
+
+    private void assertRecoversSmall() {
         cluster.resourceFaults().crash("small");
         pass(30);
         assertEquals(Optional.of(N3), cluster.running().host("small"));
@@ -209,6 +213,10 @@ class SupervisedMigrationTest {
     void aShutdownEndsAMigrationThatWouldOutlastIt() {
         firstAttempts.add(new Fault.Slow(Duration.ofMinutes(19)));
         migrate();
+        assertShutsDownInTime();
+    }
+
+    private void assertShutsDownInTime() {
         cluster.membership().shutDown(N1);
         pass(15 * 60 + 15);
         assertFalse(cluster.host(N1).isUp());
@@ -245,7 +253,7 @@ class SupervisedMigrationTest {
 
     // ---- A host joins, which erases the record of a migration from the DC.
 
-    private void migrateAndJoin() {
+    private void shutDownAFourthHost() {
         cluster =
                 cluster(
                         DOCUMENT.replace("</nodes>", "<node id='4' uname='n4'/></nodes>")
@@ -253,11 +261,14 @@ class SupervisedMigrationTest {
                                         "<op id='to'",
                                         "<op id='bm' name='monitor' interval='10s'/><op id='to'"),
                         true);
-        var joining = new NodeName("n4");
-        cluster.membership().shutDown(joining);
+        cluster.membership().shutDown(N4);
         pass(60);
+    }
+
+    private void migrateAndJoin() {
+        shutDownAFourthHost();
         migrate();
-        cluster.membership().boot(joining);
+        cluster.membership().boot(N4);
         pass(60);
         assertEquals(List.of(), OperationHistories.of(cluster.document()).migrations("big"));
         assertTrue(cluster.migrations().containsKey("big"), "big is still migrating");
@@ -266,10 +277,19 @@ class SupervisedMigrationTest {
     @Test
     void afterAJoinARecoveryStillAbortsIt() {
         migrateAndJoin();
-        cluster.resourceFaults().crash("small");
-        pass(30);
-        assertEquals(Optional.of(N3), cluster.running().host("small"));
-        assertArrivesIn(2);
+        assertRecoversSmall();
+    }
+
+    @Test
+    void alsoIfTheJoinComesBeforeTheDaemonsFirstTick() {
+        shutDownAFourthHost();
+        requestMigration();
+        cluster.runTo(cluster.now());
+        assertTrue(cluster.migrations().containsKey("big"), "big is migrating");
+        cluster.membership().join(N4);
+        pass(20);
+        assertEquals(List.of(), OperationHistories.of(cluster.document()).migrations("big"));
+        assertRecoversSmall();
     }
 
     @Test
@@ -301,6 +321,49 @@ class SupervisedMigrationTest {
         cluster.membership().shutDown(N1);
         cluster.resourceFaults().crash("small");
         assertArrivesIn(1);
+    }
+
+    @Test
+    void afterAJoinAShutdownStillKeepsItsDeadline() {
+        firstAttempts.add(new Fault.Slow(Duration.ofMinutes(19)));
+        migrateAndJoin();
+        assertShutsDownInTime();
+    }
+
+    // ---- A clean-up erases histories.
+
+    @Test
+    void aCleanUpAbortsNothing() {
+        cluster =
+                cluster(
+                        DOCUMENT.replace(
+                                "</constraints>",
+                                "<rsc_order id='after' first='small' then='big'/></constraints>"),
+                        true);
+        migrate();
+        cluster.cleanUp("small");
+        pass(60);
+        cluster.cleanUp("big");
+        assertArrivesIn(1);
+    }
+
+    @Test
+    void afterACleanUpOfTheVmARecoveryStillAbortsIt() {
+        migrate();
+        cluster.cleanUp("big");
+        pass(20);
+        assertRecoversSmall();
+    }
+
+    @Test
+    void afterACleanUpOfAllResourcesAFencingStillAbortsIt() {
+        migrate();
+        List.of("fence", "big", "small").forEach(cluster::cleanUp);
+        pass(20);
+        cluster.membership().losePower(N3);
+        pass(30);
+        assertTrue(cluster.running().host("small").isPresent(), "small runs again");
+        assertArrivesIn(2);
     }
 
     // ---- Busy guests.
@@ -442,10 +505,14 @@ class SupervisedMigrationTest {
                         : firstAttempts.pop());
     }
 
-    private void migrate() {
+    private void requestMigration() {
         cluster.change(
                 cluster.document(),
                 MigrationRule.begin(cluster.document(), "big", N2, cluster.now()));
+    }
+
+    private void migrate() {
+        requestMigration();
         pass(18);
         assertTrue(cluster.migrations().containsKey("big"), "big is migrating");
     }

@@ -11,6 +11,7 @@ import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.observe.RunningMigration.Obstacle;
 import io.systole.scheduler.transfer.UrgentWork;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,15 +24,16 @@ public final class AbortPolicy {
 
     private AbortPolicy() {}
 
-    /// Returns the first blocked work that justifies an abort. A fencing always does; other work only [#MAX_ABORTS] times.
+    /// Returns the first blocked work that justifies an abort. A new fencing always does; other work only [#MAX_ABORTS] times.
     ///
     /// @param earlier the work for which the migration of this VM has been aborted lately
-    /// @param blocked the work that waits for the migration
-    static Optional<AbortReason> reason(List<UrgentWork> blocked, List<UrgentWork> earlier) {
-        return blocked.stream()
-                .filter(work ->
-                        work instanceof UrgentWork.Fencing || abortsFor(work, earlier) < MAX_ABORTS)
-                .findFirst()
+    static Optional<AbortReason> reason(
+            BlockedWork blocked, List<UrgentWork> earlier, Instant now) {
+        return blocked.newFencing(now)
+                .or(() ->
+                        blocked.all(now).stream()
+                                .filter(work -> abortsFor(work, earlier) < MAX_ABORTS)
+                                .findFirst())
                 .map(AbortReason.Delays::new);
     }
 

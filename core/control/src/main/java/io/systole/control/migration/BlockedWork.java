@@ -1,68 +1,125 @@
 package io.systole.control.migration;
 
+import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
+import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
-import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibValues;
+import io.systole.cib.status.ResourceHistory;
 import io.systole.control.view.Snapshot;
-import io.systole.model.InstanceName;
-import io.systole.model.NodeName;
+import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
+import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.transfer.UrgentWork;
-import io.systole.transition.Step;
-import java.util.HashSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/// Tracks the [UrgentWork], such as a fencing or a recovery, that Pacemaker's controller can't begin while a migration
-/// runs. [OutgoingMigration] passes it each new CIB, and [AbortPolicy] decides whether the work aborts the migration.
+/// Finds the [UrgentWork], such as a fencing or a recovery, that waits for the migrations of one transition. Pacemaker's
+/// controller plans nothing while they run. [AbortPolicy] decides whether the work aborts a migration.
+///
+/// Work is blocked if the controller begins no further step, and the scheduler would begin that work once the migrations were
+/// aborted. So no plan is made while the transition proceeds.
 final class BlockedWork {
-    private final Snapshot before;
+    /// How long the controller may take to begin the next step of a transition.
+    private static final Duration MAX_STEP_DELAY = Duration.ofSeconds(5);
 
-    /// The work that has been due ever since the migration began, and so may be part of the migration's own transition.
-    private final Set<UrgentWork> planned;
+    /// How long a fencing may take that is part of the migrations' own transition. The CIB doesn't show whether it runs.
+    private static final Duration USUAL_FENCING = Duration.ofSeconds(30);
 
-    private Snapshot now;
-    private List<Schedule.DueWork> due = List.of();
+    /// The cluster when the first of the migrations began.
+    private final Snapshot first;
 
-    /// @param before the cluster just before the migration began
-    BlockedWork(Snapshot before) {
-        this.before = before;
-        this.now = before;
-        this.planned = plannedIn(before);
+    private final AbortForecast forecast;
+    private Snapshot latest;
+
+    /// Whether a change has aborted the transition, so that the controller only waits for the running operations.
+    private boolean isAborted;
+
+    /// Whether an operation other than `migrate_to` is running, whose end may let the next step begin.
+    private boolean isOtherStepRunning;
+
+    /// The work that would begin after an abort; null if the latest CIB has not been planned.
+    private @Nullable List<UrgentWork> due;
+
+    private Optional<Instant> dueChangesAt = Optional.empty();
+
+    /// When each of the due fencings was first found.
+    private final Map<UrgentWork, Instant> fencings = new HashMap<>();
+
+    /// The urgent work of the migrations' own transition; null until it is needed. Emptied once no fencing is due, because
+    /// any later one is new.
+    private @Nullable List<UrgentWork> planned;
+
+    private @Nullable Set<String> enabled;
+
+    BlockedWork(Snapshot first) {
+        this.first = first;
+        this.latest = first;
+        this.forecast = new AbortForecast(first.document());
+        this.isOtherStepRunning = isOtherStepRunning(first.document());
     }
 
-    /// Plans for the changed cluster, to find the work that is due now.
-    void update(Snapshot changed) {
-        now = changed;
-        due = now.schedule().urgentWork().stream().filter(it -> isWorthAnAbort(it.work())).toList();
-        planned.retainAll(plannedIn(now));
+    /// Processes a changed CIB.
+    void changed(Snapshot now) {
+        if (now.document() == latest.document()) return;
+        latest = now;
+        due = null;
+        forecast.changed(now.document());
+        isAborted = isAborted || !TreeEdit.same(inputs(first.document()), inputs(now.document()));
+        isOtherStepRunning = !isAborted && isOtherStepRunning(now.document());
     }
 
-    /// Returns the work that has become due since the migration began.
-    List<UrgentWork> unplanned() {
-        return due.stream()
-                .map(Schedule.DueWork::work)
-                .filter(it -> !planned.contains(it))
+    /// Returns a blocked fencing that has become due since the migrations began.
+    Optional<UrgentWork> newFencing(Instant now) {
+        return due(now).stream()
+                .filter(it -> it instanceof UrgentWork.Fencing && !planned().contains(it))
+                .findFirst();
+    }
+
+    /// Returns the blocked work. A fencing is included only once it should have ended.
+    List<UrgentWork> all(Instant now) {
+        return due(now).stream()
+                .filter(it ->
+                        !fencings.containsKey(it)
+                                || !now.isBefore(fencings.get(it).plus(USUAL_FENCING)))
                 .toList();
     }
 
-    /// Returns the recoveries that could begin now, but have not, while nothing but migrations is running. If this state lasts,
-    /// the transition with these recoveries has been aborted, and they wait for the migrations to end. A recovery that
-    /// the plan orders after a migration would wait anyway. It counts only if a fencing was due when the migration began.
-    List<UrgentWork> stalled() {
-        if (due.isEmpty()
-                || !due.stream().allMatch(it -> it.work() instanceof UrgentWork.Recovery)
-                || isNonMigrationPending()) return List.of();
-        boolean wasFencingDue =
-                before.schedule().urgentWork().stream()
-                        .anyMatch(it -> it.work() instanceof UrgentWork.Fencing);
-        return due.stream()
-                .filter(it -> wasFencingDue || !it.followsMigration())
-                .map(Schedule.DueWork::work)
-                .toList();
+    private List<UrgentWork> due(Instant now) {
+        boolean isStalled = !isOtherStepRunning && !now.isBefore(latest.now().plus(MAX_STEP_DELAY));
+        if (!isAborted && !isStalled) return List.of();
+        if (due == null || dueChangesAt.filter(it -> !now.isBefore(it)).isPresent())
+            due = plan(now);
+        return due;
+    }
+
+    private List<UrgentWork> plan(Instant now) {
+        Schedule plan = new Snapshot(forecast.document(), now, latest.choice()).schedule();
+        dueChangesAt = plan.recheckBy();
+        List<UrgentWork> work =
+                plan.urgentWorkBeside(forecast.migrating()).stream()
+                        .filter(this::isWorthAnAbort)
+                        .toList();
+        fencings.keySet().retainAll(work);
+        for (UrgentWork it : work)
+            if (it instanceof UrgentWork.Fencing) fencings.putIfAbsent(it, now);
+        if (plan.urgentWork().stream().noneMatch(UrgentWork.Fencing.class::isInstance))
+            planned = List.of();
+        return work;
+    }
+
+    private List<UrgentWork> planned() {
+        if (planned == null) planned = first.schedule().urgentWork();
+        return planned;
     }
 
     /// Returns whether the work justifies an abort. Recoveries and probes do so only if a resource is probably down by a
@@ -70,32 +127,29 @@ final class BlockedWork {
     private boolean isWorthAnAbort(UrgentWork work) {
         return switch (work) {
             case UrgentWork.Fencing _, UrgentWork.Shutdown _, UrgentWork.RepeatedMonitor _ -> true;
-            case UrgentWork.Recovery(var resource) -> !isCausedByOperator(resource);
+            case UrgentWork.Recovery(var resource) -> wasEnabled(resource);
             case UrgentWork.Probes(var resource) -> isProbablyDead(resource);
         };
     }
 
-    /// Returns whether a start is due only because of an operator. Before the migration the resource did not exist (so that
-    /// nothing matches), was disabled, or ran on an online host whose history a clean-up has erased since.
-    private boolean isCausedByOperator(String resource) {
-        var histories = OperationHistories.of(now.document());
-        return before.observe().primitives().stream()
-                .filter(it -> it.id().equals(resource))
-                .allMatch(it ->
-                        it.disabled()
-                                || it.nodes().stream()
-                                        .anyMatch(host ->
-                                                CibValues.isOnline(now.document(), host)
-                                                        && histories.isUnknownOn(
-                                                                host.value(), resource)));
+    /// Returns whether the resource was meant to run when the migrations began. Otherwise an operator has just added or enabled
+    /// it.
+    private boolean wasEnabled(String resource) {
+        if (enabled == null)
+            enabled =
+                    first.observe().primitives().stream()
+                            .filter(it -> !it.disabled())
+                            .map(PrimitiveState::id)
+                            .collect(Collectors.toSet());
+        return enabled.contains(resource);
     }
 
     /// Returns whether a failed migration has probably killed the VM. Most VMs keep running when their migration fails. The
     /// exceptions are a failure on the target, after the guest has left, and a source whose hypervisor no longer has the
     /// guest.
     private boolean isProbablyDead(String vm) {
-        var reports = MigrationReport.all(now.document());
-        return OperationHistories.of(now.document()).migrations(vm).stream()
+        var reports = MigrationReport.all(latest.document());
+        return OperationHistories.of(latest.document()).migrations(vm).stream()
                 .filter(RecordedMigration::hasFailed)
                 .anyMatch(it ->
                         !it.isDeparture()
@@ -104,27 +158,31 @@ final class BlockedWork {
                                         && failed.isGuestGone()));
     }
 
-    /// Returns the urgent work of the cluster's plan. Each start or promotion in the plan counts as a recovery, even if it
-    /// is not urgent yet.
-    private static Set<UrgentWork> plannedIn(Snapshot cluster) {
-        var planned = new HashSet<UrgentWork>();
-        cluster.schedule().urgentWork().forEach(it -> planned.add(it.work()));
-        for (Step step : cluster.schedule().graph().steps())
-            if (step.kind() == Step.Kind.RESOURCE
-                    && (step.operation().equals(Task.START)
-                            || step.operation().equals(Task.PROMOTE)))
-                planned.add(
-                        new UrgentWork.Recovery(
-                                InstanceName.base(step.resource().orElseThrow().id())));
-        return planned;
+    /// Returns the parts of a CIB whose change aborts a transition: the version of the configuration, and the online hosts
+    /// with their transient attributes. These include the fail counts.
+    private static Element inputs(Element document) {
+        return Element.of("cib", "epoch", document.attribute("epoch", ""))
+                .withChildren(
+                        AbortForecast.onlineHosts(document)
+                                .map(state ->
+                                        Element.of("node_state", "id", state.id())
+                                                .withChildren(
+                                                        state.children("transient_attributes")
+                                                                .toList()))
+                                .toList());
     }
 
-    private boolean isNonMigrationPending() {
-        var histories = OperationHistories.of(now.document());
-        return histories.nodes().stream()
-                .filter(host -> CibValues.isOnline(now.document(), new NodeName(host)))
-                .flatMap(host -> histories.on(host).values().stream())
-                .flatMap(List::stream)
-                .anyMatch(it -> ActiveOnHost.isPending(it) && !it.task().equals(Task.MIGRATE_TO));
+    private static boolean isOtherStepRunning(Element document) {
+        return AbortForecast.onlineHosts(document)
+                .flatMap(state -> ResourceHistory.in(state).stream())
+                .flatMap(history -> history.entries().stream())
+                .anyMatch(it -> it.isPending() && isAwaited(it));
+    }
+
+    /// The first run of an ordinary monitor may be pending for the whole of its `start-delay`, and nothing waits for it.
+    private static boolean isAwaited(HistoryEntry pending) {
+        return pending.interval().isRecurring()
+                ? pending.note() instanceof StepNumber.Note.MonitorRetry
+                : !pending.task().equals(Task.MIGRATE_TO);
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.control.migration;
 
+import io.systole.cib.document.Element;
 import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.status.OperationHistories;
@@ -25,7 +26,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Supervises the live migrations of one host for `systoled`: tracks their progress, makes them converge or aborts them,
-/// and reports their results. Not thread-safe.
+/// and reports their results. Only [#notice] is thread-safe.
 ///
 /// This class finds the migrations in the CIB. An [OutgoingMigration] steers each one that leaves the host, and
 /// [LocalMigrationReports] passes the results to the scheduler. See "Aborting a migration" in ARCHITECTURE.md.
@@ -41,6 +42,7 @@ public final class MigrationSupervisor {
     private final Hypervisor hypervisor;
     private final LocalMigrationReports reports;
     private final JobRefusals jobRefusals;
+    private final NewDepartures newDepartures;
     private final Consumer<String> log;
 
     /// The running migrations that leave this host, by transition key.
@@ -64,17 +66,26 @@ public final class MigrationSupervisor {
         this.hypervisor = hypervisor;
         this.reports = new LocalMigrationReports(writer);
         this.jobRefusals = new JobRefusals(host);
+        this.newDepartures = new NewDepartures(host);
         this.log = log;
+    }
+
+    /// Takes note of the migrations that begin. Call this with each CIB, in order.
+    public void notice(Element document) {
+        newDepartures.changed(document);
     }
 
     /// Updates all running migrations. Call this every second while the CIB is up to date.
     ///
     /// @return the progress of the VMs that are leaving, as far as the hypervisor reports it
     public Map<String, MigrationProgress> update(Snapshot now) {
-        if (last == null || last.document() != now.document()) follow(now);
+        List<Element> beginnings = newDepartures.take();
+        if (last == null || last.document() != now.document() || !beginnings.isEmpty())
+            follow(now, beginnings);
         // Deferred reports wait until nothing migrates. A write aborts the transition, so queued
         // migrations would have to wait for the longest running migration.
         else if (!isAnyMigrating) reports.publishDeferred();
+        outgoingMigrations.values().removeIf(it -> it.hasEndedUnseen(now.now()));
         var progress = new TreeMap<String, MigrationProgress>();
         for (OutgoingMigration outgoing : outgoingMigrations.values())
             outgoing.update(now.now()).ifPresent(it -> progress.put(outgoing.resource(), it));
@@ -94,7 +105,9 @@ public final class MigrationSupervisor {
     }
 
     /// Processes a changed CIB.
-    private void follow(Snapshot now) {
+    ///
+    /// @param beginnings the CIBs in which migrations have begun since the last update
+    private void follow(Snapshot now, List<Element> beginnings) {
         var histories = OperationHistories.of(now.document());
         isAnyMigrating =
                 histories.migrations().stream()
@@ -107,6 +120,11 @@ public final class MigrationSupervisor {
             CibValues.nodeState(now.document(), host)
                     .map(MigrationReport::in)
                     .ifPresent(reports::adopt);
+        for (Element document : beginnings)
+            superviseNew(
+                    OperationHistories.of(document),
+                    histories,
+                    document == now.document() ? now : now.with(document));
         // The DC rewrites a history in two changes of the CIB. In between the history is empty,
         // which says nothing about the host's migrations.
         if (hasHistory(histories)) followHistory(histories, now);
@@ -114,6 +132,7 @@ public final class MigrationSupervisor {
         for (OutgoingMigration it : outgoingMigrations.values())
             it.changed(
                     now,
+                    histories,
                     yields.stream()
                             .filter(each -> each.resource().equals(it.resource()))
                             .map(Yield::work)
@@ -141,8 +160,8 @@ public final class MigrationSupervisor {
                                     && !outgoingMigrations.containsKey(it.transitionKey()));
             if (!isOld && it.isPlannedByContinuity()) reportResult(it, now);
         }
-        followDepartures(
-                own.stream().filter(it -> it.isDeparture() && it.isPending()).toList(), now);
+        dropEnded(histories, now);
+        superviseNew(histories, histories, now);
         // Forget the operations that are neither supervised nor in the history any more.
         var keys = new HashSet<>(outgoingMigrations.keySet());
         own.forEach(it -> keys.add(it.transitionKey()));
@@ -150,27 +169,41 @@ public final class MigrationSupervisor {
         reports.retain(keys);
     }
 
-    /// Begins to supervise the new `migrate_to` operations, and drops those that have ended. A migration whose record the
-    /// DC has erased while it runs (`isHidden`) stays supervised.
-    private void followDepartures(List<RecordedMigration> pending, Snapshot now) {
-        var running = new HashSet<String>();
-        pending.forEach(it -> running.add(it.transitionKey()));
-        outgoingMigrations.forEach((key, it) -> {
-            if (!ended.contains(key) && it.isHidden(now)) running.add(key);
-            if (!running.contains(key))
-                it.yieldedTo()
-                        .ifPresent(work -> yields.add(new Yield(it.resource(), work, now.now())));
-        });
-        outgoingMigrations.keySet().retainAll(running);
+    /// Drops the migrations that have ended. One whose record was erased while it runs stays supervised.
+    private void dropEnded(OperationHistories histories, Snapshot now) {
+        for (var each : List.copyOf(outgoingMigrations.entrySet())) {
+            OutgoingMigration it = each.getValue();
+            if (!ended.contains(each.getKey()) && it.mayBeRunning(now, histories)) continue;
+            it.yieldedTo().ifPresent(work -> yields.add(new Yield(it.resource(), work, now.now())));
+            outgoingMigrations.remove(each.getKey());
+        }
         yields.removeIf(it -> it.at().plus(ABORT_WINDOW).isBefore(now.now()));
-        for (RecordedMigration it : pending)
-            if (!outgoingMigrations.containsKey(it.transitionKey())) supervise(it, now);
+    }
+
+    /// Begins to supervise the migrations that were running in `cluster`, unless they have a result by now.
+    ///
+    /// @param then the histories of `cluster`
+    private void superviseNew(
+            OperationHistories then, OperationHistories present, Snapshot cluster) {
+        for (RecordedMigration it : then.migrations())
+            if (it.isDeparture()
+                    && it.isPending()
+                    && host.isSame(it.host())
+                    && !outgoingMigrations.containsKey(it.transitionKey())
+                    && present.migrations(it.resource()).stream()
+                            .filter(same -> same.transitionKey().equals(it.transitionKey()))
+                            .allMatch(RecordedMigration::isPending)) supervise(it, cluster);
     }
 
     private void supervise(RecordedMigration operation, Snapshot now) {
         var migration = now.observe().runningMigration(operation.resource());
         if (migration.isEmpty()) return;
         Snapshot beforeMigration = last == null ? now : last;
+        BlockedWork blocked =
+                outgoingMigrations.values().stream()
+                        .flatMap(it -> it.blockedWorkOf(operation).stream())
+                        .findFirst()
+                        .orElseGet(() -> new BlockedWork(now));
         Hypervisor.Guest guest = guest(operation, now);
         // Not every hypervisor estimates the end of the migration: `xl` does so only for its first
         // pass over the guest's memory.
@@ -185,6 +218,7 @@ public final class MigrationSupervisor {
                         operation,
                         migration.get(),
                         beforeMigration,
+                        blocked,
                         guest,
                         estimatesEnd,
                         hypervisor,

@@ -1,6 +1,8 @@
 package io.systole.control.migration;
 
+import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
+import io.systole.control.edit.CibValues;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.view.Snapshot;
 import io.systole.model.LenientParser;
@@ -17,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Supervises one `migrate_to` that runs on this host, for [MigrationSupervisor]: raises its allowed pause, or aborts it.
 ///
-/// [#changed] finds in each new CIB whether an abort is allowed, and whether the cluster needs one. [#update] runs every
-/// second, queries the hypervisor, and acts.
+/// [#changed] finds in each new CIB whether an abort is allowed. [#update] runs every second, queries the hypervisor, and
+/// acts.
 final class OutgoingMigration {
     /// How long a migration that is about to end may delay urgent work.
     private static final Duration GRACE = Duration.ofSeconds(2);
@@ -31,15 +33,11 @@ final class OutgoingMigration {
     /// pause, and doesn't know the guest once it has left.
     private static final Duration USUAL_SILENCE = Duration.ofSeconds(15);
 
-    /// How long Pacemaker's controller may take to begin the next step of a transition.
-    private static final Duration MAX_STEP_DELAY = Duration.ofSeconds(5);
-
-    private final String transitionKey;
-    private final boolean wasPlannedByContinuity;
+    private final RecordedMigration operation;
     private final RunningMigration migration;
     private final Snapshot before;
 
-    /// Tracks the urgent work that has to wait, because the controller plans nothing while this migration runs.
+    /// The urgent work that has to wait; shared by the migrations of one transition.
     private final BlockedWork blocked;
 
     private final Hypervisor.Guest guest;
@@ -59,16 +57,14 @@ final class OutgoingMigration {
     /// The timeout of the migration. A shutdown of the host may shorten it.
     private Duration timeout;
 
-    /// A *stall*: a recovery could begin, but only migrations are running. The controller may be about to begin it. If the
-    /// CIB does not change for [#MAX_STEP_DELAY], its transition has been aborted, so it waits for this migration to end.
-    private Optional<AbortReason> stallAbortReason = Optional.empty();
+    /// Whether the CIB has the migration's pending entry, which a join or a clean-up may erase.
+    private boolean isRecorded = true;
 
-    /// When the CIB last changed.
-    private Instant changedAt;
+    /// Whether an operator has cancelled the migration since it began.
+    private boolean isCancelled;
 
-    /// A reason to abort without waiting for a stall: a cancellation, or urgent work that has become due since the
-    /// migration began (`unplanned`).
-    private Optional<AbortReason> urgentAbortReason = Optional.empty();
+    /// The work for which earlier attempts have been aborted.
+    private List<UrgentWork> earlierAborts = List.of();
 
     /// When urgent work first called for an abort. [#GRACE] counts from then.
     private Optional<Instant> graceBegan = Optional.empty();
@@ -85,18 +81,17 @@ final class OutgoingMigration {
             RecordedMigration operation,
             RunningMigration migration,
             Snapshot before,
+            BlockedWork blocked,
             Hypervisor.Guest guest,
             boolean estimatesEnd,
             Hypervisor hypervisor,
             LocalMigrationReports reports,
             Consumer<String> log) {
-        this.transitionKey = operation.transitionKey();
-        this.wasPlannedByContinuity = operation.isPlannedByContinuity();
+        this.operation = operation;
         this.migration = migration;
         this.before = before;
-        this.blocked = new BlockedWork(before);
+        this.blocked = blocked;
         this.timeout = migration.timeout();
-        this.changedAt = migration.since();
         this.guest = guest;
         this.convergence = new ConvergenceController(migration.maxPause(), estimatesEnd);
         this.hypervisor = hypervisor;
@@ -115,18 +110,48 @@ final class OutgoingMigration {
                 : Optional.empty();
     }
 
-    /// Returns whether the migration may be running without a record. Whenever a host joins, the DC rewrites its own history,
-    /// which erases the record of a running operation. The DC still waits for the result, and plans nothing meanwhile.
-    boolean isHidden(Snapshot now) {
+    /// Returns the blocked work if the other migration belongs to the same transition.
+    Optional<BlockedWork> blockedWorkOf(RecordedMigration other) {
+        return Optional.of(blocked).filter(_ -> transition(other).equals(transition(operation)));
+    }
+
+    private static Optional<String> transition(RecordedMigration migration) {
+        return migration.entry().transitionKey().map(it -> it.transition() + ":" + it.uuid());
+    }
+
+    /// Returns whether the migration is recorded as running, or may be running without a record.
+    boolean mayBeRunning(Snapshot now, OperationHistories histories) {
+        return isRecorded(histories) || isErased(now, histories);
+    }
+
+    private boolean isRecorded(OperationHistories histories) {
+        return histories.migrations(resource()).stream()
+                .anyMatch(it ->
+                        it.isPending() && it.transitionKey().equals(operation.transitionKey()));
+    }
+
+    /// Returns whether the record is gone, and no operation of the VM has reported since. A clean-up deletes the VM's history,
+    /// and whenever a host joins, the DC rewrites its own. The DC still waits for the result, and plans nothing meanwhile.
+    private boolean isErased(Snapshot now, OperationHistories histories) {
         return AbortPolicy.hasSameDc(before, now)
-                && AbortPolicy.mayBeHiddenOn(migration.source(), resource(), now.document());
+                && (histories.entries(operation.host(), resource()).isEmpty()
+                        || AbortPolicy.mayBeHiddenOn(
+                                migration.source(), resource(), now.document()));
+    }
+
+    /// Returns whether the migration has no record and can't be running any more. Its result may have been erased, too.
+    boolean hasEndedUnseen(Instant now) {
+        return !isRecorded
+                && now.isAfter(migration.since().plus(migration.timeout()).plus(USUAL_SILENCE));
     }
 
     /// Processes a changed CIB.
     ///
-    /// @param earlier the work for which earlier attempts have been aborted. Only a fencing may abort any number of
-    ///     attempts
-    void changed(Snapshot now, List<UrgentWork> earlier) {
+    /// @param earlier the work for which earlier attempts have been aborted
+    void changed(Snapshot now, OperationHistories histories, List<UrgentWork> earlier) {
+        blocked.changed(now);
+        earlierAborts = earlier;
+        isRecorded = isRecorded(histories);
         var running = now.observe().runningMigration(resource());
         var obstacle = now.observe().abortObstacle(resource(), migration.source());
         boolean hasObstacleBesidesLeaving =
@@ -135,24 +160,23 @@ final class OutgoingMigration {
         // the result, and then probes for the VM by the policy `continuity`.
         mayEndAtTimeout =
                 AbortPolicy.hasSameDc(before, now)
-                        && wasPlannedByContinuity
-                        && (isHidden(now) || running.isPresent())
+                        && operation.isPlannedByContinuity()
+                        && (running.isPresent() || (isErased(now, histories) && hasHistories(now)))
                         && !hasObstacleBesidesLeaving;
         mayAbort = mayEndAtTimeout && obstacle.isEmpty();
-        // A shutdown of the source is an obstacle, and brings a deadline that may come earlier.
-        running.map(RunningMigration::timeout)
-                .filter(it -> obstacle.isPresent() && it.compareTo(timeout) < 0)
-                .ifPresent(it -> timeout = it);
-        if (!mayAbort) return;
-        blocked.update(now);
+        timeout = now.observe().timeout(migration);
         // A cancellation counts only if it was made after the migration began.
-        urgentAbortReason =
+        isCancelled =
                 AbortPolicy.isCancelled(migration, now)
-                                && !AbortPolicy.isCancelled(migration, before)
-                        ? Optional.of(new AbortReason.Cancelled())
-                        : AbortPolicy.reason(blocked.unplanned(), earlier);
-        stallAbortReason = AbortPolicy.reason(blocked.stalled(), earlier);
-        changedAt = now.now();
+                        && !AbortPolicy.isCancelled(migration, before);
+    }
+
+    /// Returns whether the source has a section for histories. It has none in the middle of a rewrite, and after a restart of
+    /// its controller.
+    private boolean hasHistories(Snapshot now) {
+        return CibValues.nodeState(now.document(), migration.source())
+                .flatMap(it -> it.child("lrm"))
+                .isPresent();
     }
 
     /// Queries the hypervisor, and raises the allowed pause or aborts the migration if that is due.
@@ -171,11 +195,9 @@ final class OutgoingMigration {
     /// Returns the first reason that applies: a cancellation or blocked work, a guest that is too busy to ever finish, or
     /// the approaching timeout. Blocked work may have to wait for the [#GRACE]; a cancellation does not.
     private Optional<AbortReason> reasonToAbort(Optional<Hypervisor.Copying> job, Instant now) {
-        return urgentAbortReason
-                .or(() ->
-                        stallAbortReason.filter(_ -> !now.isBefore(changedAt.plus(MAX_STEP_DELAY))))
-                .filter(it ->
-                        it instanceof AbortReason.Cancelled || !beginOrContinueGrace(job, now))
+        if (isCancelled) return Optional.of(new AbortReason.Cancelled());
+        return AbortPolicy.reason(blocked, earlierAborts, now)
+                .filter(_ -> !beginOrContinueGrace(job, now))
                 .or(() -> job.filter(it -> convergence.isHopeless(it, now)).map(this::tooBusy))
                 .or(() -> outOfTime(job, now));
     }
@@ -242,7 +264,7 @@ final class OutgoingMigration {
     /// Aborts the migration. The report is published first, so that the scheduler has it when the operation's result arrives. A
     /// refused abort is retried, because the agent may not have begun to copy yet.
     private void abort(AbortReason reason) {
-        reports.publish(reason.report(transitionKey));
+        reports.publish(reason.report(operation.transitionKey()));
         switch (hypervisor.abort(guest)) {
             case Hypervisor.Accepted _ -> {
                 aborted = Optional.of(reason);

@@ -4,7 +4,6 @@ import io.systole.control.edit.CibValues;
 import io.systole.control.migration.AbortPolicy;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
-import io.systole.scheduler.Schedule;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.transfer.UrgentWork;
 import java.util.Comparator;
@@ -24,7 +23,6 @@ final class DelayedRecovery {
         if (running.isEmpty()) return Optional.empty();
         // If several kinds of work are delayed, a fencing is reported first.
         return cluster.schedule().urgentWork().stream()
-                .map(Schedule.DueWork::work)
                 .filter(it -> isDelayed(it, cluster))
                 .min(Comparator.comparing(it -> !(it instanceof UrgentWork.Fencing)))
                 .map(work ->

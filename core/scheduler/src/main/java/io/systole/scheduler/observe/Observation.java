@@ -163,6 +163,11 @@ public final class Observation {
                 : Optional.of(RunningMigration.Obstacle.NOT_HEALTHY);
     }
 
+    /// Returns the present timeout of a migration that was seen earlier, whose history entry may have been erased since.
+    public synchronized Duration timeout(RunningMigration migration) {
+        return migration.timeoutIn(situation);
+    }
+
     /// Returns the stray guests. Those that run twice come first.
     public List<StrayGuest> strays() {
         return situation.inventory().all().stream()

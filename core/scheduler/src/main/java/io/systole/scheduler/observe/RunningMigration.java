@@ -70,6 +70,18 @@ public record RunningMigration(
                         obstacle(vm, source, situation)));
     }
 
+    /// Returns the timeout as the deadline of a later shutdown of the source has shortened it.
+    Duration timeoutIn(Situation situation) {
+        var inventory = situation.inventory();
+        Optional<Node> from = inventory.node(source.value());
+        Optional<Node> to = inventory.node(target.value());
+        if (!(inventory.resource(resource).orElse(null) instanceof Primitive vm)
+                || from.isEmpty()
+                || to.isEmpty()) return timeout;
+        Duration limit = situation.migrationTimeout(vm, from.get(), to.get(), timeout, since);
+        return limit.compareTo(timeout) < 0 ? limit : timeout;
+    }
+
     /// Returns why the migration must not be aborted. An abort makes `migrate_to` fail, so it is harmless only if the
     /// scheduler then probes the hosts, and leaves the VM running on its source.
     static Optional<Obstacle> obstacle(Primitive vm, Node source, Situation situation) {

@@ -120,9 +120,17 @@ public final class UrgentActions {
                 .allMatch(it -> it instanceof UrgentWork.Shutdown || works.containsValue(it));
     }
 
-    /// The actions that wait for a migration.
-    public Set<PlannedAction> afterMigrations() {
-        return paths.withSuccessors(paths.chosen(it -> it.is(Task.MIGRATE_TO)));
+    /// Returns the actions that wait for the migration of one of these VMs, and those that wait for a fencing, except other
+    /// fencings.
+    public Set<PlannedAction> afterFencingOrMigrationOf(Set<String> vms) {
+        var waiting = paths.withSuccessors(paths.chosen(PlannedAction::isFencing));
+        waiting.removeIf(PlannedAction::isFencing);
+        waiting.addAll(
+                paths.withSuccessors(
+                        paths.chosen(it ->
+                                it.is(Task.MIGRATE_TO)
+                                        && vms.contains(it.primitive().orElseThrow().id()))));
+        return waiting;
     }
 
     /// Returns the urgent actions, the actions of failed resources, and all actions that these wait for.

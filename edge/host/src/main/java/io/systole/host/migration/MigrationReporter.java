@@ -1,5 +1,6 @@
 package io.systole.host.migration;
 
+import io.systole.cib.document.Element;
 import io.systole.cib.status.MigrationReport;
 import io.systole.control.migration.Hypervisor;
 import io.systole.control.migration.MigrationSupervisor;
@@ -38,6 +39,11 @@ public final class MigrationReporter {
         this.tools = tools;
         this.status = status;
         this.supervisor = new MigrationSupervisor(thisHost, hypervisor, this::publishReports, log);
+    }
+
+    /// Call this with each CIB, in order. Any thread may.
+    public void notice(Element document) {
+        supervisor.notice(document);
     }
 
     /// Call this every second while the CIB is up to date.

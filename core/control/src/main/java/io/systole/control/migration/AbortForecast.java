@@ -1,0 +1,121 @@
+package io.systole.control.migration;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.ResourceHistory;
+import io.systole.cib.status.TransitionKey;
+import io.systole.control.edit.CibValues;
+import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.migrationhistory.HiddenOperation;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Predicts the CIB after the running migrations have been aborted and the hosts probed, for [BlockedWork].
+///
+/// Each migrating VM is at rest on its source there. A history that a clean-up, a join or the restart of a controller has erased
+/// is replaced by its last known state, because the probes will most likely confirm that.
+final class AbortForecast {
+    /// The last known histories of the online hosts, by the ids of host and resource.
+    private Map<String, Map<String, Element>> histories = Map.of();
+
+    private Element latest;
+
+    AbortForecast(Element first) {
+        latest = first;
+        changed(first);
+    }
+
+    /// Processes a changed CIB.
+    void changed(Element document) {
+        var known = new HashMap<String, Map<String, Element>>();
+        for (Element state : onlineHosts(document).toList()) {
+            var own = new LinkedHashMap<>(histories.getOrDefault(state.id(), Map.of()));
+            for (Element history : ResourceHistory.elementsIn(state))
+                own.merge(history.id(), history, AbortForecast::better);
+            known.put(state.id(), own);
+        }
+        histories = known;
+        latest = document;
+    }
+
+    /// Returns the present history, unless a rewrite may have erased a running `migrate_to` from it.
+    private static Element better(Element known, Element present) {
+        return known == present
+                        || HiddenOperation.mayBeDeparture(ResourceHistory.of(present).entries())
+                ? known
+                : present;
+    }
+
+    /// Returns the VMs whose `migrate_to` is running, as far as that is known.
+    Set<String> migrating() {
+        return histories.values().stream()
+                .flatMap(own -> own.values().stream())
+                .filter(history -> departure(history).isPresent())
+                .map(Element::id)
+                .collect(Collectors.toSet());
+    }
+
+    Element document() {
+        return latest.changingChild(
+                "status",
+                status ->
+                        status.withChildren(
+                                status.children().stream().map(this::withHistories).toList()));
+    }
+
+    private Element withHistories(Element state) {
+        Map<String, Element> own = histories.get(state.id());
+        if (own == null) return state;
+        List<Element> atRest = own.values().stream().map(AbortForecast::atRest).toList();
+        return TreeEdit.without(state, it -> it.is("lrm"))
+                .adding(
+                        Element.of("lrm", "id", state.id())
+                                .adding(Element.of("lrm_resources").withChildren(atRest)));
+    }
+
+    /// Replaces a running `migrate_to` by a probe that has found the VM.
+    private static Element atRest(Element history) {
+        Element departure = departure(history).orElse(null);
+        if (departure == null) return history;
+        long lastCall =
+                ResourceHistory.of(history).entries().stream()
+                        .mapToLong(HistoryEntry::callId)
+                        .reduce(0, Math::max);
+        var key = new TransitionKey(/* action= */ 0, /* transition= */ 0, ExitCode.OK, "forecast");
+        Element probe =
+                departure
+                        .with("operation", Task.MONITOR.toString())
+                        .with("operation_key", history.id() + "_monitor_0")
+                        .with("transition-key", key.toString())
+                        .with("transition-magic", "0:0;" + key)
+                        .with("call-id", Long.toString(lastCall + 1))
+                        .with("rc-code", "0")
+                        .with("op-status", "0");
+        return history.replacing(departure, probe);
+    }
+
+    /// Returns the entry of the running `migrate_to` in a history.
+    static Optional<Element> departure(Element history) {
+        for (Element entry : history.children())
+            if (entry.attribute("operation", "").equals(Task.MIGRATE_TO.toString())
+                    && new HistoryEntry(entry.attributes()).isPending()) return Optional.of(entry);
+        return Optional.empty();
+    }
+
+    /// Returns the `node_state` of each host that is online.
+    static Stream<Element> onlineHosts(Element document) {
+        return document.children("status")
+                .flatMap(status -> status.children("node_state"))
+                .filter(it ->
+                        CibValues.isOnline(document, new NodeName(it.attribute("uname", it.id()))));
+    }
+}
