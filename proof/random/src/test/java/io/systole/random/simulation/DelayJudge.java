@@ -36,6 +36,9 @@ final class DelayJudge {
     private final Map<String, Duration> delays = new HashMap<>();
     private final Map<String, List<Instant>> starts = new HashMap<>();
 
+    /// The drained hosts that were up at the last look.
+    private List<NodeName> drained = List.of();
+
     DelayJudge(SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
         this.cluster = cluster;
         this.layout = layout;
@@ -50,6 +53,7 @@ final class DelayJudge {
 
     /// To be called before time passes in which nothing changes.
     void passes(Duration time) {
+        followDrainedHosts();
         var migrations = new ArrayList<AgentCall>();
         boolean isOnlyMigrating = true;
         for (SimulatedHost host : cluster.hosts())
@@ -63,6 +67,17 @@ final class DelayJudge {
         for (String vm : layout.machines())
             if (isNoticeablyDown(vm) && migrations.stream().noneMatch(it -> mayNeed(vm, it)))
                 delays.merge(vm, time, Duration::plus);
+    }
+
+    /// A VM with `on-drain=stop`, and what depends on it, can't be recovered before its host has shut down.
+    private void followDrainedHosts() {
+        if (drained.stream().anyMatch(it -> !cluster.host(it).isUp())
+                && cluster.document()
+                        .selfAndDescendants()
+                        .anyMatch(it ->
+                                it.attribute("name", "").equals("on-drain")
+                                        && it.attribute("value", "").equals("stop"))) reset();
+        drained = health.drained.stream().filter(it -> cluster.host(it).isUp()).toList();
     }
 
     void called(AgentCall call) {
