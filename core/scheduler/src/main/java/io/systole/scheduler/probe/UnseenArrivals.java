@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Finds the nodes to which a VM may have migrated without any history showing it. [Probes] probes them before the VM is
-/// started or recovered, so that it does not run twice. This applies only under the `continuity` policy.
+/// started, recovered or left down, so that it runs neither twice nor unnoticed. This applies only under the `continuity` policy.
 ///
 /// A host can lose its history while a VM migrates away from it. Then the VM seems to run nowhere, and the target still
 /// reports that it was stopped there long ago. So these nodes are probed:
@@ -29,25 +29,31 @@ import java.util.Optional;
 final class UnseenArrivals {
     private final Situation situation;
     private final Assignment assignment;
+    private final ProbeScope scope;
 
     UnseenArrivals(Situation situation, Assignment assignment) {
         this.situation = situation;
         this.assignment = assignment;
+        this.scope = new ProbeScope(situation, assignment);
     }
 
-    /// Returns the nodes to probe before the resource is started.
+    /// Returns the nodes to probe before the resource is started, or left down for lack of a node.
     List<Node> nodesToProbe(Primitive resource) {
-        boolean isAboutToStart =
-                (seemsStopped(resource) || seemsFailed(resource))
-                        && assignment.node(resource).isPresent();
-        if (!isAboutToStart) return List.of();
+        boolean hasNode = assignment.node(resource).isPresent();
+        boolean isMissed =
+                seemsStopped(resource)
+                        ? hasNode || shouldRun(resource)
+                        : hasNode && seemsFailed(resource);
+        if (!isMissed) return List.of();
         List<OperationHistory> known = situation.histories(resource);
         // A node's result is stale if the VM may have arrived after it. If the VM seems stopped and
-        // some host has no history at all, all results are stale.
-        long staleBefore =
-                seemsFailed(resource) || hostsWithoutHistory(resource).isEmpty()
-                        ? latestPossibleDeparture(resource, known)
-                        : Long.MAX_VALUE;
+        // some host has no history at all, all results are stale. A host that is never probed
+        // counts only before a start, or the probes would never end.
+        boolean isForgotten =
+                seemsStopped(resource)
+                        && hostsWithoutHistory(resource).stream()
+                                .anyMatch(it -> hasNode || scope.isProbed(resource, it));
+        long staleBefore = isForgotten ? Long.MAX_VALUE : latestPossibleDeparture(resource, known);
         return known.stream()
                 .filter(history ->
                         lastChange(history) < staleBefore || mayBeStarting(resource, history))
@@ -68,6 +74,10 @@ final class UnseenArrivals {
                 && resource.isUnique();
     }
 
+    private static boolean shouldRun(Primitive resource) {
+        return resource.targetRole() != Role.STOPPED && !resource.isRemoved();
+    }
+
     private boolean seemsStopped(Primitive resource) {
         return appliesTo(resource) && !situation.of(resource).isActive();
     }
@@ -85,8 +95,7 @@ final class UnseenArrivals {
     /// Returns those [#hostsWithoutHistory] on which the VM may run unnoticed, so that they are probed even if probes are
     /// disabled. There are none if a start or arrival is recorded where the VM is active, because that shows where it went.
     List<Node> withoutHistory(Primitive resource) {
-        if (!appliesTo(resource) || resource.targetRole() == Role.STOPPED || resource.isRemoved())
-            return List.of();
+        if (!appliesTo(resource) || !shouldRun(resource)) return List.of();
         var active = situation.of(resource).active();
         for (OperationHistory history : situation.histories(resource)) {
             if (!active.contains(history.node())) continue;
