@@ -4,6 +4,7 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.model.Behavior;
+import io.systole.model.ExitCode;
 import io.systole.model.LenientParser;
 import io.systole.model.Role;
 import io.systole.model.Task;
@@ -257,18 +258,18 @@ final class HistoryReader {
         }
     }
 
-    /// Whether the monitor's entry dates from an earlier stay of the resource on this node. A stop ended that monitor. The
-    /// resource then migrated back, and the entry of a probe has replaced the entry of the stop.
+    /// Whether the monitor's entry may date from an earlier stay of the VM on this node. A stop ended that monitor. The VM
+    /// then migrated back, and the entry of a probe has replaced the entry of the stop. The record of that migration may be
+    /// gone, and it does no harm to start a monitor again.
     private boolean isFromFormerStay(HistoryEntry monitor, OperationHistory history) {
         return builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+                && history.resource().isMigratable()
                 && history.entries().stream()
                         .anyMatch(it ->
                                 it.isProbe()
                                         && it.isCompleted()
-                                        && HistoryOrder.isNewer(it, monitor))
-                && context.status().migrations(history.resource().id()).stream()
-                        .filter(it -> it.goesTo(history.node().name().value()))
-                        .anyMatch(it -> HistoryOrder.compareAcrossNodes(it.entry(), monitor) > 0);
+                                        && it.expectedExitCode() == ExitCode.NOT_RUNNING
+                                        && HistoryOrder.isNewer(it, monitor));
     }
 
     /// Whether a `migrate_to` has ended the monitor. The controller cancels the monitors before `migrate_to`, but keeps
