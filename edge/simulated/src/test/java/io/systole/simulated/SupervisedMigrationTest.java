@@ -33,6 +33,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// `big` migrates from n1, the DC, to n2, which takes ten minutes unless a test says otherwise. `small` runs on n3.
@@ -121,18 +122,18 @@ class SupervisedMigrationTest {
     }
 
     @Test
-    void afterTwoAbortsOnlyAFencingAbortsIt() {
+    void afterThreeAbortsOnlyAFencingAbortsIt() {
         migrate();
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < 4; i++) {
             cluster.resourceFaults().crash("small");
             pass(60);
         }
-        assertEquals(3, attempts.size());
+        assertEquals(4, attempts.size());
         assertEquals(Optional.empty(), cluster.running().host("small"));
         cluster.membership().losePower(N3);
         pass(30);
         assertTrue(cluster.running().host("small").isPresent(), "small runs again");
-        assertArrivesIn(4);
+        assertArrivesIn(5);
     }
 
     @Test
@@ -249,6 +250,54 @@ class SupervisedMigrationTest {
         cluster.runTo(cluster.host(N1).calls().getFirst().due().minusMillis(4500));
         cluster.membership().losePower(N3);
         assertArrivesIn(1);
+    }
+
+    // ---- The migration of another VM has failed, and its probes wait.
+
+    /// `other` depends on `service`, and fails to migrate from n3.
+    private void migrateBesideAFailure() {
+        cluster =
+                cluster(
+                        DOCUMENT.replace(
+                                        "</resources>",
+                                        """
+                                        <primitive id='service' class='ocf' provider='heartbeat' type='Dummy'>
+                                          <operations><op id='sm10' name='monitor' interval='10s'/></operations></primitive>
+                                        <primitive id='other' class='ocf' provider='heartbeat' type='VirtualDomain'>
+                                          <meta_attributes id='om'><nvpair id='oa' name='allow-migrate' value='true'/></meta_attributes></primitive>
+                                        </resources>
+                                        """)
+                                .replace(
+                                        "</constraints>",
+                                        """
+                                        <rsc_location id='lo' rsc='other' node='n3' score='50'/>
+                                        <rsc_order id='so' first='service' then='other'/></constraints>
+                                        """),
+                        true);
+        cluster.change(
+                cluster.document(),
+                MigrationRule.begin(cluster.document(), "other", N2, cluster.now()));
+        migrate();
+        cluster.resourceFaults().abortMigration("other", true);
+        pass(60);
+        assertEquals(Set.of("big"), cluster.migrations().keySet());
+        assertEquals(2, attempts.size(), "a VM that keeps running aborts nothing");
+    }
+
+    @Test
+    void aRecoveryThatWaitsForTheProbesAbortsIt() {
+        migrateBesideAFailure();
+        cluster.resourceFaults().crash("service");
+        pass(40);
+        assertTrue(cluster.running().host("service").isPresent(), "the service runs again");
+    }
+
+    @Test
+    void theDeathOfThatVmAbortsIt() {
+        migrateBesideAFailure();
+        cluster.resourceFaults().crash("other");
+        pass(40);
+        assertTrue(cluster.running().host("other").isPresent(), "the VM runs again");
     }
 
     // ---- A host joins, which erases the record of a migration from the DC.

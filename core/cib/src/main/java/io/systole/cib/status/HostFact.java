@@ -1,5 +1,6 @@
 package io.systole.cib.status;
 
+import io.systole.cib.document.Element;
 import io.systole.model.ForeignText;
 import java.time.Duration;
 import java.time.Instant;
@@ -139,6 +140,16 @@ public sealed interface HostFact {
         private String word() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /// Returns the facts in one `node_state`.
+    static List<HostFact> in(Element nodeState) {
+        return nodeState
+                .children("transient_attributes")
+                .flatMap(Element::selfAndDescendants)
+                .filter(it -> it.attribute("name", "").equals(ATTRIBUTE))
+                .flatMap(it -> parse(it.attribute("value", "")).stream())
+                .toList();
     }
 
     /// Parses the attribute. Skips unknown entries, because a later version may have written them.

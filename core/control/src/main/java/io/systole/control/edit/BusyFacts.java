@@ -13,10 +13,7 @@ public final class BusyFacts {
 
     public static List<HostFact.Busy> on(Element document, NodeName host) {
         return CibValues.nodeState(document, host).stream()
-                .flatMap(it -> it.children("transient_attributes"))
-                .flatMap(Element::selfAndDescendants)
-                .filter(BusyFacts::hasFacts)
-                .flatMap(it -> HostFact.parse(it.attribute("value", "")).stream())
+                .flatMap(it -> HostFact.in(it).stream())
                 .filter(HostFact.Busy.class::isInstance)
                 .map(HostFact.Busy.class::cast)
                 .toList();

@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class AbortPolicy {
     /// How often the urgent work for one resource may abort the migration of a VM. A resource that fails again and again must not
     /// keep a drain from finishing.
-    private static final int MAX_ABORTS = 2;
+    private static final int MAX_ABORTS = 3;
 
     private AbortPolicy() {}
 

@@ -3,6 +3,7 @@ package io.systole.control.migration;
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.HostFact;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
@@ -94,6 +95,11 @@ final class BlockedWork {
                 .toList();
     }
 
+    /// Returns the VMs that are migrating, also those whose record has been erased.
+    Set<String> migrating() {
+        return forecast.migrating();
+    }
+
     private List<UrgentWork> due(Instant now) {
         boolean isStalled = !isOtherStepRunning && !now.isBefore(latest.now().plus(MAX_STEP_DELAY));
         if (!isAborted && !isStalled) return List.of();
@@ -107,7 +113,7 @@ final class BlockedWork {
         dueChangesAt = plan.recheckBy();
         List<UrgentWork> work =
                 plan.urgentWorkBeside(forecast.migrating()).stream()
-                        .filter(this::isWorthAnAbort)
+                        .filter(it -> isWorthAnAbort(it, plan))
                         .toList();
         fencings.keySet().retainAll(work);
         for (UrgentWork it : work)
@@ -124,12 +130,18 @@ final class BlockedWork {
 
     /// Returns whether the work justifies an abort. Recoveries and probes do so only if a resource is probably down by a
     /// failure.
-    private boolean isWorthAnAbort(UrgentWork work) {
+    private boolean isWorthAnAbort(UrgentWork work, Schedule plan) {
         return switch (work) {
             case UrgentWork.Fencing _, UrgentWork.Shutdown _, UrgentWork.RepeatedMonitor _ -> true;
             case UrgentWork.Recovery(var resource) -> wasEnabled(resource);
-            case UrgentWork.Probes(var resource) -> isProbablyDead(resource);
+            case UrgentWork.Probes(var resource) -> isProbablyDead(resource) || hasFailure(plan);
         };
+    }
+
+    /// Returns whether a resource has failed. Its recovery may be missing from the plan until the probes have found a dependant.
+    private static boolean hasFailure(Schedule plan) {
+        return plan.explanation().observation().primitives().stream()
+                .anyMatch(it -> it.failed() && it.managed());
     }
 
     /// Returns whether the resource was meant to run when the migrations began. Otherwise an operator has just added or enabled
@@ -148,6 +160,7 @@ final class BlockedWork {
     /// exceptions are a failure on the target, after the guest has left, and a source whose hypervisor no longer has the
     /// guest.
     private boolean isProbablyDead(String vm) {
+        if (isReportedAbsent(vm)) return true;
         var reports = MigrationReport.all(latest.document());
         return OperationHistories.of(latest.document()).migrations(vm).stream()
                 .filter(RecordedMigration::hasFailed)
@@ -156,6 +169,15 @@ final class BlockedWork {
                                 || (reports.get(it.transitionKey())
                                                 instanceof MigrationReport.Failed failed
                                         && failed.isGuestGone()));
+    }
+
+    private boolean isReportedAbsent(String vm) {
+        return AbortForecast.onlineHosts(latest.document())
+                .flatMap(state -> HostFact.in(state).stream())
+                .anyMatch(fact ->
+                        fact instanceof HostFact.Domain it
+                                && it.resource().equals(vm)
+                                && it.state() == HostFact.DomainState.ABSENT);
     }
 
     /// Returns the parts of a CIB whose change aborts a transition: the version of the configuration, and the online hosts

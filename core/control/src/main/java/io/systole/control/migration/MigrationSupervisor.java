@@ -256,7 +256,11 @@ public final class MigrationSupervisor {
                         .map(Secrets.of(now.document())::maskedIn);
         // If the guest is gone all the same, probes will find that out. But they wait for running
         // migrations, so in that case the hypervisor is asked now.
-        if (isAnyMigrating
+        boolean probesWait =
+                isAnyMigrating
+                        || outgoingMigrations.values().stream()
+                                .anyMatch(OutgoingMigration::runsBesideAnother);
+        if (probesWait
                 && hypervisor.job(guest(operation, now)) instanceof Hypervisor.Unknown it
                 && it.isGuestGone())
             reports.publish(MigrationReport.Failed.withoutGuest(key, error));

@@ -115,6 +115,11 @@ final class OutgoingMigration {
         return Optional.of(blocked).filter(_ -> transition(other).equals(transition(operation)));
     }
 
+    /// Returns whether another VM was migrating, too, at the last change of the CIB.
+    boolean runsBesideAnother() {
+        return blocked.migrating().stream().anyMatch(it -> !it.equals(resource()));
+    }
+
     private static Optional<String> transition(RecordedMigration migration) {
         return migration.entry().transitionKey().map(it -> it.transition() + ":" + it.uuid());
     }

@@ -37,7 +37,7 @@ public record RunningMigration(
                 "only migrations by the agents VirtualDomain (on qemu:///system) and Xen can be aborted"),
         POST_COPY("an aborted post-copy migration loses the guest"),
         ON_FAIL("its on-fail would apply"),
-        NOT_HEALTHY("the VM is unmanaged, or has failed"),
+        NOT_HEALTHY("the VM has failed"),
         SOURCE_LEAVES("its host is about to shut down or be fenced");
 
         private final String reason;
@@ -110,8 +110,7 @@ public record RunningMigration(
                                         /* node= */ Optional.empty()))
                         .anyMatch(it -> !MigrationOptions.leavesFailureToPolicy(it));
         if (hasOnFail) return Optional.of(Obstacle.ON_FAIL);
-        if (!situation.of(vm).managed() || situation.of(vm).failed())
-            return Optional.of(Obstacle.NOT_HEALTHY);
+        if (situation.of(vm).failed()) return Optional.of(Obstacle.NOT_HEALTHY);
         boolean sourceStays =
                 situation.of(source).isClean() && !situation.of(source).shuttingDown();
         return sourceStays ? Optional.empty() : Optional.of(Obstacle.SOURCE_LEAVES);
