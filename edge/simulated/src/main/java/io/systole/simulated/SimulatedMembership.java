@@ -162,9 +162,10 @@ public final class SimulatedMembership {
                 : state.setOnline(isOnline);
     }
 
-    /// Requests a clean shutdown; the host is off after it has left the cluster.
+    /// Requests a clean shutdown; the host is off after it has left the cluster. A second request does not
+    /// postpone the deadline.
     public void shutDown(NodeName host) {
-        if (!isMember(host)) return;
+        if (!isMember(host) || CibValues.isShuttingDown(cibManager.current(), host)) return;
         String now = Long.toString(time.now().getEpochSecond());
         cibManager.change(host, it -> it.setAttribute("shutdown", now));
         controller.changed();
