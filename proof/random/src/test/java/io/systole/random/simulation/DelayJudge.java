@@ -1,5 +1,7 @@
 package io.systole.random.simulation;
 
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.OperationHistories;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.simulated.AgentCall;
@@ -8,6 +10,7 @@ import io.systole.simulated.SimulatedHost;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,28 @@ final class DelayJudge {
     /// Something has happened that may make a VM recoverable which was not.
     void reset() {
         delays.clear();
+    }
+
+    void before(Event event) {
+        if (event.kind() != Event.Kind.WAIT && event.kind() != Event.Kind.SETTLE) reset();
+        // A clean-up cancels the monitors, so a crash that they have yet to report goes unnoticed.
+        if (event.kind() == Event.Kind.CLEAN_UP && awaitsMonitor(event.text(0)))
+            health.unwatched.add(event.text(0));
+    }
+
+    private boolean awaitsMonitor(String vm) {
+        var histories = OperationHistories.of(cluster.document());
+        return cluster.running().hosts(vm).isEmpty()
+                && cluster.hosts().stream()
+                        .anyMatch(host ->
+                                host.watches(vm)
+                                        && histories.entries(host.name().value(), vm).stream()
+                                                .filter(it -> it.interval().isRecurring())
+                                                .max(
+                                                        Comparator.comparingLong(
+                                                                HistoryEntry::lastChange))
+                                                .filter(HistoryEntry::succeeded)
+                                                .isPresent());
     }
 
     /// To be called before time passes in which nothing changes.

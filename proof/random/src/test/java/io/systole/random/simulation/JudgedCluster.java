@@ -258,7 +258,7 @@ final class JudgedCluster {
     void apply(Event event) {
         recorder.reached(cluster.now());
         log(() -> "event: " + event);
-        if (event.kind() != Event.Kind.WAIT && event.kind() != Event.Kind.SETTLE) delays.reset();
+        delays.before(event);
         try {
             perform(event);
         } finally {
