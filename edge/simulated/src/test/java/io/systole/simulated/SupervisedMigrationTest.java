@@ -155,6 +155,33 @@ class SupervisedMigrationTest {
     }
 
     @Test
+    void aMigrationThatMakesRoomForARecoveryIsNotAborted() {
+        String memory =
+                "<utilization id='%1$s-u'><nvpair id='%1$s-m' name='memory' value='%2$d'/></utilization>";
+        cluster =
+                cluster(
+                        DOCUMENT.replace(
+                                        "<crm_config/>",
+                                        "<crm_config><cluster_property_set id='c'><nvpair id='ps' name='placement-strategy' value='utilization'/></cluster_property_set></crm_config>")
+                                .replace("'n1'/>", "'n1'>" + memory.formatted("n1", 4) + "</node>")
+                                .replace("'n2'/>", "'n2'>" + memory.formatted("n2", 2) + "</node>")
+                                .replace("'n3'/>", "'n3'>" + memory.formatted("n3", 4) + "</node>")
+                                .replace(
+                                        "<operations><op id='to'",
+                                        memory.formatted("big", 2) + "<operations><op id='to'")
+                                .replace(
+                                        "<operations><op id='mon'",
+                                        memory.formatted("small", 4) + "<operations><op id='mon'")
+                                .replace(
+                                        "<nvpair id='a'",
+                                        "<nvpair id='s' name='resource-stickiness' value='100'/><nvpair id='a'"),
+                        true);
+        cluster.membership().breakDown(N3);
+        assertArrivesIn(1);
+        assertEquals(Optional.of(N1), cluster.running().host("small"));
+    }
+
+    @Test
     void postCopyIsNeverAborted() {
         cluster = cluster(DOCUMENT.replace("value=''", "value='--postcopy'"), true);
         assertDelaysAFencing("It is not aborted: an aborted post-copy migration loses the guest.");

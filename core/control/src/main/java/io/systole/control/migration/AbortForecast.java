@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 /// Each migrating VM is at rest on its source there. A history that a clean-up, a join or the restart of a controller has erased
 /// is replaced by its last known state, because the probes will most likely confirm that.
 final class AbortForecast {
+    /// The interval of an invented monitor, in milliseconds.
+    private static final String INTERVAL = "1";
+
     /// The last known histories of the online hosts, by the ids of host and resource.
     private Map<String, Map<String, Element>> histories = Map.of();
 
@@ -82,7 +85,8 @@ final class AbortForecast {
                                 .adding(Element.of("lrm_resources").withChildren(atRest)));
     }
 
-    /// Replaces a running `migrate_to` by a probe that has found the VM.
+    /// Replaces a running `migrate_to` by a recurring monitor that has found the VM. A probe would not do: the entry has the
+    /// digest of the migration's parameters, so the VM would seem to need a restart.
     private static Element atRest(Element history) {
         Element departure = departure(history).orElse(null);
         if (departure == null) return history;
@@ -91,16 +95,17 @@ final class AbortForecast {
                         .mapToLong(HistoryEntry::callId)
                         .reduce(0, Math::max);
         var key = new TransitionKey(/* action= */ 0, /* transition= */ 0, ExitCode.OK, "forecast");
-        Element probe =
+        Element monitor =
                 departure
                         .with("operation", Task.MONITOR.toString())
-                        .with("operation_key", history.id() + "_monitor_0")
+                        .with("operation_key", history.id() + "_monitor_" + INTERVAL)
+                        .with("interval", INTERVAL)
                         .with("transition-key", key.toString())
                         .with("transition-magic", "0:0;" + key)
                         .with("call-id", Long.toString(lastCall + 1))
                         .with("rc-code", "0")
                         .with("op-status", "0");
-        return history.replacing(departure, probe);
+        return history.replacing(departure, monitor);
     }
 
     /// Returns the entry of the running `migrate_to` in a history.
