@@ -5,6 +5,9 @@ package io.systole.model;
 public enum Behavior {
     /// After a failed migration, probes find out where the VM runs; then the VM tries another target.
     PROBE_AFTER_FAILED_MIGRATION,
+    /// The hypervisors' reports decide which of several domains is the VM, and whether a paused one is incomplete.
+    ASK_THE_HYPERVISORS,
+
     /// If migrations keep failing, the target that was tried longest ago is next.
     TRY_TARGETS_IN_TURN,
     /// The two halves of a migration are matched by their age, also for anonymous clone instances.

@@ -49,7 +49,7 @@ final class Tables {
                     drift        | inventory migrationhistory situation
                     observe      | inventory transfer migrationhistory hostfact service alarm situation drift
                     constraint   | inventory situation
-                    verification | inventory migrationhistory hostfact situation constraint
+                    verification | inventory transfer migrationhistory hostfact situation constraint
                     placement    | inventory transfer migrationhistory situation
                     need         | inventory migrationhistory situation constraint placement
                     preference   | inventory transfer migrationhistory situation constraint placement

@@ -23,6 +23,7 @@ class BehaviorTest {
     private static String scenarioOf(Behavior behavior) {
         return switch (behavior) {
             case PROBE_AFTER_FAILED_MIGRATION -> "a-vm-is-probed-after-a-failed-migration";
+            case ASK_THE_HYPERVISORS -> "a-paused-copy-is-stopped-after-a-clean-up";
             case TRY_TARGETS_IN_TURN -> "the-target-that-has-waited-longest-is-next";
             case MATCH_MIGRATION_HALVES -> "a-half-done-migration-of-a-clone-instance-is-finished";
             case AVOID_UNFIT_HOSTS -> "no-vm-migrates-to-a-host-without-its-definition";

@@ -1,5 +1,9 @@
 package io.systole.scenarios;
 
+import io.systole.cib.status.HostFact;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.xml.CibReader;
+import io.systole.cib.xml.ReadResult;
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
 import java.util.ArrayList;
@@ -44,6 +48,7 @@ import java.util.Set;
 /// | `asked NAME on NODE answering CODE [times N]` | the result of the Nth monitor with that parameter; `answering nothing`: it timed out |
 /// | `confirmed NAME answering CODE` | the result of the recurring monitor that followed that one |
 /// | `found NAME on NODE answering CODE` | the result of a probe, a second after the last migration |
+/// | `domain NAME on NODE STATE [outdated]` | what the hypervisor has reported; `outdated`: before the last operation |
 /// | `closed GUEST` | the connection to the guest node was closed, as before its VM migrates |
 /// | `removed NAME` | no longer configured |
 /// | `forgotten NAME on NODE` | the node has no history of it |
@@ -52,6 +57,9 @@ import java.util.Set;
 /// | `live` | the plan is the graph that Pacemaker's controller gets, after the plan check |
 /// | `show ATTRIBUTE …` | the plan shows these attributes of its actions |
 final class ScenarioCluster {
+    /// Encloses the name of a VM where the mark of its histories belongs.
+    private static final String MARK = "@@";
+
     /// A primitive, and the nodes it runs on.
     static final class Resource {
         final String name;
@@ -142,7 +150,13 @@ final class ScenarioCluster {
     }
 
     String document() {
-        return new ScenarioClusterXml(this).write();
+        String document = new ScenarioClusterXml(this).write();
+        if (!document.contains(MARK)) return document;
+        var read = (ReadResult.Read) CibReader.read(document, "scenario");
+        var histories = new OperationHistories(read.cib().status());
+        for (String name : resources.keySet())
+            document = document.replace(MARK + name + MARK, histories.mark(name));
+        return document;
     }
 
     private void read(List<String> words) {
@@ -213,6 +227,15 @@ final class ScenarioCluster {
                                     words.get(2),
                                     words.get(4),
                                     words.size() > 6 ? Integer.parseInt(words.get(6)) : 1));
+            case "domain" ->
+                    set(
+                            words.get(2),
+                            "%s=%s domain %s %s"
+                                    .formatted(
+                                            HostFact.ATTRIBUTE,
+                                            words.get(0),
+                                            words.get(3),
+                                            words.size() > 4 ? "0" : MARK + words.get(0) + MARK));
             case "closed" -> closed.add(words.getFirst());
             case "removed" -> removed.add(words.getFirst());
             case "forgotten" -> forgotten.add(words.get(0) + "@" + words.get(2));

@@ -34,6 +34,8 @@ public final class OperationHistories {
     private final Map<String, List<RecordedMigration>> migrations = new LinkedHashMap<>();
     private final Set<String> withUnexpectedResult = new HashSet<>();
 
+    private final Set<String> foundByProbe = new HashSet<>();
+
     public OperationHistories(Status status) {
         for (NodeState state : status.nodes()) {
             for (ResourceHistory history : state.resources()) indexResults(state, history);
@@ -66,6 +68,7 @@ public final class OperationHistories {
                         .flatMap(host -> RecordedMigration.of(history.id(), host, entry))
                         .ifPresent(recorded::add);
             } else if (!isAsExpected(entry)) withUnexpectedResult.add(history.id());
+            if (entry.succeeded() && entry.isProbe()) foundByProbe.add(history.id());
         }
     }
 
@@ -81,6 +84,11 @@ public final class OperationHistories {
     /// Whether neither a migration nor a failure is recorded. That holds for most resources, and saves a scan of all nodes.
     public boolean isUneventful(String resource) {
         return !migrations.containsKey(resource) && !withUnexpectedResult.contains(resource);
+    }
+
+    /// Whether a probe has found the resource running on some node.
+    public boolean wasFoundByProbe(String resource) {
+        return foundByProbe.contains(resource);
     }
 
     /// Returns the live migrations of all resources.

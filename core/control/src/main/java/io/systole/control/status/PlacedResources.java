@@ -274,6 +274,8 @@ final class PlacedResources {
         if (state == State.UNKNOWN)
             return Optional.of(
                     status.nodes().isEmpty() ? "the hosts are being probed" : "its host is lost");
+        if (status.migration() instanceof MigrationState.AwaitingReports it)
+            return Optional.of(it.describe());
         if (status.migration().isInDoubt() && status.pending().isEmpty())
             return Optional.of("the hosts are being probed for it");
         if (unconfirmedFailures.containsKey(status.id()))

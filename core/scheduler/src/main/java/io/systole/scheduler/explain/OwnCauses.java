@@ -96,6 +96,8 @@ final class OwnCauses {
             return Optional.of(
                     new Reason.StillCopying(name, it.source().name(), it.target().name(), detail)
                             .asLeaf());
+        if (activity.migration() instanceof MigrationState.AwaitingReports it)
+            return Optional.of(new Reason.AwaitingReports(name, it.describe()).asLeaf());
         if (activity.isLocationUncertain()) return Optional.of(new Reason.InDoubt(name).asLeaf());
         return Optional.empty();
     }

@@ -174,6 +174,9 @@ public sealed interface Reason {
     /// It is unknown where it runs until the probes are back.
     record InDoubt(String resource) implements Reason {}
 
+    /// The probes have found domains of it that may be incomplete, and the hypervisors have yet to report on them.
+    record AwaitingReports(String resource, String detail) implements Reason {}
+
     /// Its migration has timed out, and both hosts report it.
     record StillCopying(String resource, NodeName node, NodeName otherNode, String detail)
             implements Reason {}
@@ -493,6 +496,7 @@ public sealed interface Reason {
     /// Whether it is unknown where the resource runs, so that no change of the configuration helps.
     default boolean isInDoubt() {
         return this instanceof InDoubt
+                || this instanceof AwaitingReports
                 || this instanceof StillCopying
                 || this instanceof UnseenOnTarget
                 || this instanceof Stray;

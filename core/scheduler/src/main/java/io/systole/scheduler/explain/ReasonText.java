@@ -119,6 +119,8 @@ final class ReasonText {
             case Reason.InDoubt(var name) ->
                     "%s is still being probed after a failed migration, an election or a join"
                             .formatted(name);
+            case Reason.AwaitingReports(var name, var detail) ->
+                    "%s is left alone: %s".formatted(name, detail);
             case Reason.StillCopying it ->
                     "%s is left alone: %s".formatted(it.resource(), it.detail());
             case Reason.UnseenOnTarget it ->

@@ -53,13 +53,15 @@ final class EvidenceRules {
 
     private static final long LONGEST_PAUSE_SECONDS = 60;
 
-    /// How long to wait for `systoled` to report the error of a failed migration.
-    private static final long REPORT_SECONDS = 15;
+    /// How long to wait for `systoled` to report the error of a failed migration, or the state of a domain.
+    static final long REPORT_SECONDS = 15;
 
     /// One end of the migration, and what it has reported since. The answer `OPEN` means that it has not been probed yet,
     /// and `FAILED` that the VM has failed there or its state is unknown. The source *lacks its stop* if `migrate_to` has
     /// succeeded, but the stop that ends a migration has not run there.
-    record End(Node node, NodeReachability reach, NodeReport report) {
+    ///
+    /// @param wasSeenRunning whether its hypervisor has reported a running guest, which is therefore complete
+    record End(Node node, NodeReachability reach, NodeReport report, boolean wasSeenRunning) {
         boolean isReachable() {
             return reach == NodeReachability.REACHABLE;
         }
@@ -113,12 +115,17 @@ final class EvidenceRules {
     }
 
     /// Returns the target if its copy must be stopped should the source never answer. After a failed migration that copy may
-    /// be paused and incomplete, and a probe would still report it as running. A recurring monitor clears the suspicion,
-    /// because it never runs for a leftover.
+    /// be paused and incomplete, and a probe would still report it as running. There is no suspicion if
+    ///
+    /// - the hypervisor has seen the guest run, unless the source may still have had a part of its memory;
+    /// - an earlier plan has taken that copy for the VM; or
+    /// - the target has lost its history, and the source is down. Without fencing the source's record stays until it
+    ///   returns, and the VM may have been started on the target long since.
     Optional<Node> suspectCopy() {
         boolean isSuspect =
-                (attempt.isDenied() || mayHaveBrokenPostCopy())
-                        && !target.report().wasMonitoredSince();
+                (mayHaveBrokenPostCopy() || (attempt.isDenied() && !target.wasSeenRunning()))
+                        && !target.report().wasExpectedSince()
+                        && !(source.reach() == NodeReachability.DOWN && target.report().isEmpty());
         return Optional.of(target.node())
                 .filter(_ -> isSuspect && target.isReachable() && !target.says(ProbeAnswer.ABSENT));
     }

@@ -34,6 +34,9 @@ public record MigrationConclusion(
         /// It runs there, or is assumed to.
         HERE,
         NOT_HERE,
+
+        /// It does not count as running there, but the node has a domain that may turn out to be the guest.
+        POSSIBLY,
         /// It must be stopped there, because the node may have a second domain of the VM, or its history still lacks the stop.
         LEFTOVER
     }
@@ -43,6 +46,9 @@ public record MigrationConclusion(
         NONE,
         /// The answer to a probe, or the report of `systoled`.
         ANSWER,
+        /// The hypervisors' reports on the domains that the probes have found.
+        REPORT,
+
         /// `migrate_from` has not run.
         ARRIVAL,
         /// The end of a memory transfer that continues although `migrate_to` was killed.
@@ -74,6 +80,13 @@ public record MigrationConclusion(
 
     public Optional<Place> at(Node node) {
         return Optional.ofNullable(places.get(node));
+    }
+
+    /// Returns the nodes where the resource runs or possibly runs.
+    public List<Node> possibleNodes() {
+        return places.keySet().stream()
+                .filter(it -> places.get(it) == Place.HERE || places.get(it) == Place.POSSIBLY)
+                .toList();
     }
 
     /// Returns the node where the resource is assumed to run.

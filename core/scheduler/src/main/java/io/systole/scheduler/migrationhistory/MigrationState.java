@@ -60,6 +60,18 @@ public sealed interface MigrationState {
         }
     }
 
+    /// The probes have found domains that may be incomplete, and the hypervisors' reports must show which is the guest.
+    ///
+    /// @param likely the node on which the VM counts as running meanwhile
+    /// @param hosts  all nodes with a domain
+    record AwaitingReports(Node likely, List<Node> hosts, List<Node> toProbe)
+            implements MigrationState {
+        public AwaitingReports {
+            hosts = List.copyOf(hosts);
+            toProbe = List.copyOf(toProbe);
+        }
+    }
+
     /// `migrate_to` was killed at its timeout, and both hosts report the guest: libvirt may still be copying it. A stop on the
     /// target would destroy the guest if the migration ended meanwhile.
     ///
@@ -132,6 +144,7 @@ public sealed interface MigrationState {
             case AwaitingArrival it -> Optional.of(it.target());
             case Arrived it -> Optional.of(it.host());
             case Uncertain it -> Optional.of(it.likely());
+            case AwaitingReports it -> Optional.of(it.likely());
             case StillCopying it -> Optional.of(it.source());
             case PossiblyCopying it -> Optional.of(it.host());
             case Unseen it -> Optional.of(it.target());
@@ -151,7 +164,13 @@ public sealed interface MigrationState {
                     Optional.of(new MigrationRoute(it.source().name(), it.target().name()));
             case ArrivingUnprobed it -> Optional.of(it.ends());
             case Uncertain it -> it.arrival().map(ArrivingUnprobed::ends);
-            case None _, Arrived _, PossiblyCopying _, Unseen _, Stray _, GivenUp _ ->
+            case None _,
+                    Arrived _,
+                    AwaitingReports _,
+                    PossiblyCopying _,
+                    Unseen _,
+                    Stray _,
+                    GivenUp _ ->
                     Optional.empty();
         };
     }
@@ -165,6 +184,7 @@ public sealed interface MigrationState {
             case Uncertain it -> it.arrival().map(ArrivingUnprobed::since);
             case None _,
                     Arrived _,
+                    AwaitingReports _,
                     StillCopying _,
                     PossiblyCopying _,
                     Unseen _,
@@ -177,7 +197,13 @@ public sealed interface MigrationState {
     /// Whether it is unknown where the resource runs, so that nothing but probes may touch it.
     default boolean isInDoubt() {
         return switch (this) {
-            case Uncertain _, StillCopying _, PossiblyCopying _, Unseen _, Stray _ -> true;
+            case Uncertain _,
+                    AwaitingReports _,
+                    StillCopying _,
+                    PossiblyCopying _,
+                    Unseen _,
+                    Stray _ ->
+                    true;
             case None _, Copying _, AwaitingArrival _, ArrivingUnprobed _, Arrived _, GivenUp _ ->
                     false;
         };
@@ -202,6 +228,7 @@ public sealed interface MigrationState {
         return switch (this) {
             case StillCopying it -> List.of(it.source(), it.target());
             case PossiblyCopying it -> it.otherNodes();
+            case AwaitingReports it -> it.hosts();
             case Stray it -> it.reporters();
             case Uncertain it when it.toProbe().isEmpty() -> List.of(it.likely());
             default -> toProbe();
@@ -225,6 +252,9 @@ public sealed interface MigrationState {
             case AwaitingArrival _ -> "a migration there is half done and will be finished first";
             case Arrived it -> Arrived.describe(it.leftovers(), it.hasMigrated());
             case Uncertain _ -> "a migration failed, and where it runs now is still being probed";
+            case AwaitingReports it ->
+                    "it was found on %s, and systoled has yet to report where its guest runs"
+                            .formatted(NameList.and(it.hosts()));
             case StillCopying it -> StillCopying.describe(it.target());
             case PossiblyCopying _ ->
                     "it may be migrating: an election or a join has erased the records of running operations";

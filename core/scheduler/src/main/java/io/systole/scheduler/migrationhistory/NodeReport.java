@@ -89,12 +89,22 @@ final class NodeReport {
                                 || (isStartOrMigration(it) && it.isCompleted() && isLater(it)));
     }
 
-    /// Whether a recurring monitor or a [ChangeMonitor] has answered on the node since. These monitors never run for a leftover
-    /// domain.
-    boolean wasMonitoredSince() {
+    /// Whether a monitor or a probe that expected the resource has answered on the node since. No such operation runs for a
+    /// leftover domain. After a kept change, all probes of a VM in doubt expect it.
+    boolean wasExpectedSince() {
         return entries.stream()
-                .filter(it -> it.interval().isRecurring() || ChangeMonitor.isResult(it))
+                .filter(it ->
+                        it.interval().isRecurring()
+                                || ChangeMonitor.isResult(it)
+                                || (it.isProbe()
+                                        && it.expectedExitCode() == ExitCode.OK
+                                        && !it.isAfterKeptChange()))
                 .anyMatch(this::isAnswer);
+    }
+
+    /// Whether the node has no result at all, not even from before the attempt.
+    boolean isEmpty() {
+        return entries.stream().allMatch(it -> it.isPending() && it.isProbe());
     }
 
     /// Returns the node's newest answer. Without one, a successful arrival counts as `RUNS`; otherwise the result is

@@ -2,6 +2,7 @@ package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
+import io.systole.cib.status.HostFact.DomainState;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.model.ExitCode;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 /// | not running | not running | the resource is started again |
 /// | failed | runs | the resource has migrated, unless the source's agent has reported that it did not leave. Then the target's copy is stopped, and the resource is recovered on the source |
 ///
-/// [EvidenceRules] has the exceptions. For a lost host that is about to be fenced, the worst is assumed. If the migration's
+/// [EvidenceRules] has the exceptions, and the hypervisors' reports override the result ([ReportedLocation]). For a lost host that is about to be fenced, the worst is assumed. If the migration's
 /// history entry doesn't name both nodes, all nodes are probed, and the node that recorded the entry counts as the source.
 ///
 /// An *attempt* is one history entry of a migration. Its *ends* are its source and target. The *subject* is the resource or
@@ -47,22 +48,47 @@ public final class UncertainMigrations {
     private final OperationHistories status;
     private final InventoryBuilder inventoryBuilder;
     private final Function<Node, NodeReachability> reachability;
+    private final DomainReports reports;
     private final Map<MigratedResource, Optional<MigrationConclusion>> outcomes = new HashMap<>();
 
     public UncertainMigrations(
             OperationHistories status,
             InventoryBuilder inventoryBuilder,
+            DomainReports reports,
             Function<Node, NodeReachability> reachability) {
         this.status = status;
         this.inventoryBuilder = inventoryBuilder;
         this.reachability = reachability;
+        this.reports = reports;
     }
 
     /// Returns the outcome of the latest uncertain migration, unless a later operation has settled it. The result stays the same
     /// while histories are being read.
     public Optional<MigrationConclusion> of(MigratedResource subject, Primitive resource) {
-        if (status.migrations(subject.name()).isEmpty()) return Optional.empty();
-        return outcomes.computeIfAbsent(subject, _ -> find(subject, resource));
+        boolean needsReports = needsReports(resource);
+        if (status.migrations(subject.name()).isEmpty() && !needsReports) return Optional.empty();
+        return outcomes.computeIfAbsent(
+                subject,
+                _ -> {
+                    Optional<MigrationConclusion> inferred = find(subject, resource);
+                    return needsReports
+                            ? new ReportedLocation(
+                                            inventoryBuilder,
+                                            status,
+                                            reports,
+                                            reachability,
+                                            resource,
+                                            inferred)
+                                    .conclusion()
+                            : inferred;
+                });
+    }
+
+    /// Whether the resource is a VM of which a probe may have found a paused copy, or about which a host reports.
+    public boolean needsReports(Primitive resource) {
+        return resource.isMigratable()
+                && (status.wasFoundByProbe(resource.id()) || reports.exist(resource))
+                && reports.cover(resource);
     }
 
     /// Whether a migration's entry no longer shows where the resource runs. That is so if the migration failed, or if
@@ -390,7 +416,8 @@ public final class UncertainMigrations {
                                 new EvidenceRules.End(
                                         node,
                                         reachability.apply(node),
-                                        nodeReport(attempt, node, subject)))
+                                        nodeReport(attempt, node, subject),
+                                        reports.wasLast(resource, node, DomainState.RUNNING)))
                         .toList();
         return ends.size() < 2
                 ? Optional.empty()

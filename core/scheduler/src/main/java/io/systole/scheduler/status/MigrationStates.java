@@ -6,6 +6,7 @@ import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.DomainReports;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.migrationhistory.MigrationAttempt;
 import io.systole.scheduler.migrationhistory.MigrationConclusion;
@@ -28,7 +29,7 @@ import java.util.Optional;
 /// | finding | state |
 /// |---|---|
 /// | a hypervisor runs the VM, and neither the histories nor the rows below explain that ([StrayGuests]) | `Stray` |
-/// | evidence about a failed migration is still missing | `Uncertain`, `AwaitingArrival`, `StillCopying` or `Unseen` |
+/// | evidence about a failed migration is still missing | `Uncertain`, `AwaitingReports`, `AwaitingArrival`, `StillCopying` or `Unseen` |
 /// | a DC election may have erased a pending `migrate_to` | `PossiblyCopying` |
 /// | `migrate_to` has succeeded, and `migrate_from` has no result | `AwaitingArrival` |
 /// | the resource is not active on exactly one node | `None` |
@@ -55,11 +56,14 @@ final class MigrationStates {
     private final StrayGuests strays;
 
     MigrationStates(
-            SituationBuilder builder, OperationHistories status, ProbedMigrations evidence) {
+            SituationBuilder builder,
+            OperationHistories status,
+            ProbedMigrations evidence,
+            DomainReports domains) {
         this.builder = builder;
         this.histories = status;
         this.evidence = evidence;
-        this.strays = new StrayGuests(builder, status, builder.facts);
+        this.strays = new StrayGuests(builder, status, builder.facts, domains);
         this.backoff = new MigrationBackoff(status, builder.inventoryBuilder);
     }
 
@@ -211,6 +215,11 @@ final class MigrationStates {
             case ANSWER ->
                     new MigrationState.Uncertain(
                             conclusion.likelyNode().orElseGet(toProbe::getFirst), toProbe);
+            case REPORT ->
+                    new MigrationState.AwaitingReports(
+                            conclusion.likelyNode().orElseThrow(),
+                            conclusion.possibleNodes(),
+                            toProbe);
             case ARRIVAL -> awaitingArrival(attempt.orElseThrow());
             case END_OF_COPY ->
                     new MigrationState.StillCopying(
@@ -251,7 +260,7 @@ final class MigrationStates {
     private Optional<Node> suspectCopy(MigrationConclusion conclusion) {
         return conclusion
                 .suspectCopy()
-                .filter(target -> conclusion.at(target).equals(Optional.of(Place.NOT_HERE)))
+                .filter(target -> !conclusion.at(target).equals(Optional.of(Place.HERE)))
                 .filter(_ -> conclusion.likelyNode().filter(this::isClean).isEmpty());
     }
 

@@ -14,6 +14,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnFail;
 import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.DomainReports;
 import io.systole.scheduler.migrationhistory.FailedProbe;
 import io.systole.scheduler.migrationhistory.MigratedResource;
 import io.systole.scheduler.migrationhistory.MigrationAttempt;
@@ -48,13 +49,14 @@ final class ProbedMigrations {
     private final MigrationEndpointFinder endpoints;
     private final Map<Primitive, List<Node>> failedProbes = new HashMap<>();
 
-    ProbedMigrations(SituationBuilder builder, OperationHistories status) {
+    ProbedMigrations(SituationBuilder builder, OperationHistories status, DomainReports domains) {
         Policy policy = builder.inventoryBuilder.policy();
         this.isEnabled = policy.has(Behavior.PROBE_AFTER_FAILED_MIGRATION);
         this.builder = builder;
         this.status = status;
         this.uncertainMigrations =
-                new UncertainMigrations(status, builder.inventoryBuilder, this::reachability);
+                new UncertainMigrations(
+                        status, builder.inventoryBuilder, domains, this::reachability);
         this.endpoints = new MigrationEndpointFinder(policy, status);
     }
 
@@ -182,7 +184,9 @@ final class ProbedMigrations {
     /// @param onFail the `on-fail` reaction that the failures in this history call for
     /// @return the reaction to the failures that still count
     OnFail apply(Primitive resource, NodeConditionBuilder node, OnFail onFail) {
-        if (resource.isUnique() && status.isUneventful(resource.id())) return onFail;
+        if (resource.isUnique()
+                && status.isUneventful(resource.id())
+                && !uncertainMigrations.needsReports(resource)) return onFail;
         var place = outcome(resource, node.node).flatMap(it -> it.at(node.node));
         var activity = builder.of(resource);
         // If no uncertain migration concerns this node, only a failed probe may need a correction.
@@ -207,7 +211,7 @@ final class ProbedMigrations {
                     activity.role = activity.activeRole();
                 yield onFail;
             }
-            case NOT_HERE -> markAsStopped(activity, onFail);
+            case NOT_HERE, POSSIBLY -> markAsStopped(activity, onFail);
             case LEFTOVER -> {
                 activity.leftovers.addFirst(node.node);
                 yield markAsStopped(activity, onFail);

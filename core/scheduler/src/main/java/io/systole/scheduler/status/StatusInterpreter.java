@@ -12,6 +12,7 @@ import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.DomainReports;
 import io.systole.scheduler.service.ServiceHealth;
 import io.systole.scheduler.service.ServiceWait;
 import io.systole.scheduler.situation.FencingReason;
@@ -52,8 +53,9 @@ final class StatusInterpreter {
         this.resolver = resolver;
         this.requests = new RecoveryRequests(builder, fencing);
         var expiry = new FailureExpiry(builder, counts, digests);
-        this.migrations = new ProbedMigrations(builder, status);
-        this.states = new MigrationStates(builder, status, migrations);
+        var domains = new DomainReports(inventoryBuilder, status);
+        this.migrations = new ProbedMigrations(builder, status, domains);
+        this.states = new MigrationStates(builder, status, migrations, domains);
         this.guests = new DisconnectedGuests(builder, states);
         var failureHandling =
                 new FailureHandling(builder, requests, resolver, guests, containersToStop);

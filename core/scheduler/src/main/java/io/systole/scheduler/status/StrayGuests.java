@@ -2,10 +2,12 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
+import io.systole.cib.status.HostFact.DomainState;
 import io.systole.cib.status.OperationHistories;
 import io.systole.model.Behavior;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.DomainReports;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.MigrationStatus;
 import io.systole.scheduler.migrationhistory.RunningReport;
@@ -20,7 +22,11 @@ import java.util.stream.Stream;
 ///
 /// A report is *hidden* if the agent on that host can't find the guest, for example because the definition is missing. A
 /// probe there would prove nothing.
-record StrayGuests(SituationBuilder builder, OperationHistories status, HostFacts facts) {
+record StrayGuests(
+        SituationBuilder builder,
+        OperationHistories status,
+        HostFacts facts,
+        DomainReports domains) {
 
     /// @param host    where the VM counts as running
     /// @param reports the reports of all hosts whose hypervisor runs the guest
@@ -46,7 +52,8 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
 
         Optional<Node> healthyHost =
                 recorded.stream()
-                        .filter(it -> !activity.failed && !builder.of(it).isLost())
+                        .filter(it ->
+                                !activity.failed && !builder.of(it).isLost() && !isAbsent(vm, it))
                         .filter(it -> unexplained.stream().noneMatch(report -> report.host() == it))
                         .findFirst();
         // With a finding the VM is neither stopped nor moved. So a healthy VM gets none if one of
@@ -68,7 +75,7 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
     }
 
     /// Returns the hosts to probe next. If a probe finds the VM on a second host, the VM is stopped on both and restarted. So the
-    /// stray guest's host is probed only after the hosts on which the VM has failed have reported it absent.
+    /// stray guest's host is probed only after the hosts on which the VM has failed or vanished have answered "not running".
     private List<Node> toProbe(Primitive vm, RunningReport stray) {
         var activity = builder.of(vm);
         var otherHosts = activity.active.stream().filter(it -> it != stray.host()).toList();
@@ -78,8 +85,12 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
                     ? List.of()
                     : List.of(stray.host());
         return otherHosts.stream()
-                .filter(it -> activity.failed && !hasJustBeenProbed(vm, it))
+                .filter(it -> isAbsent(vm, it) || (activity.failed && !hasJustBeenProbed(vm, it)))
                 .toList();
+    }
+
+    private boolean isAbsent(Primitive vm, Node host) {
+        return domains.current(vm, host).equals(Optional.of(DomainState.ABSENT));
     }
 
     private boolean hasJustBeenProbed(Primitive vm, Node host) {

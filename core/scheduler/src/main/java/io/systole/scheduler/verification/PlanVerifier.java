@@ -12,13 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Verifies that a transition graph does no harm, independently of the planner. Four invariants must hold for every order in
+/// Verifies that a transition graph does no harm, independently of the planner. Five invariants must hold for every order in
 /// which the steps may run, and whichever step fails:
 ///
 /// 1. Nothing is stopped or demoted beneath a resource that keeps running and needs it.
 /// 2. Nothing starts or arrives before what it needs is ready.
 /// 3. Nothing is active twice.
 /// 4. No VM is started from an outdated definition.
+/// 5. No step contradicts what a hypervisor reports ([ReportedGuests]).
 ///
 /// A [Copy] is one resource on one node. In the methods below, `user` is a copy of the dependant, `need` one of its
 /// [Requirement]s, and `used` are all copies of the resources that could meet it. A copy's `up` step is its start and its
@@ -69,6 +70,8 @@ public final class PlanVerifier {
             verifier.verifyNotActiveTwice(copy);
             verifier.verifyDefinitionIsCurrent(copy);
         }
+        verifier.violations.addAll(
+                ReportedGuests.violations(situation, verifier.copies, verifier.order, graph));
         return List.copyOf(verifier.violations);
     }
 

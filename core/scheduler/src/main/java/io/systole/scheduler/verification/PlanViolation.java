@@ -20,6 +20,9 @@ public sealed interface PlanViolation {
     /// The step starts a resource that may be active on `other` at the same time.
     record ActiveTwice(Step step, NodeName other) implements PlanViolation {}
 
+    /// The step stops a VM as a leftover on the only host whose hypervisor runs it.
+    record GuestTakenForLeftover(Step step) implements PlanViolation {}
+
     /// The step starts a VM from a definition that is known to be outdated.
     record Outdated(Step step) implements PlanViolation {}
 
@@ -38,6 +41,8 @@ public sealed interface PlanViolation {
                                             promoted ? "promoted" : "ready",
                                             node,
                                             constraint);
+                    case GuestTakenForLeftover _ ->
+                            "as a clean-up, while the hypervisor runs its only guest there";
                     case Outdated _ -> "while its definition there is outdated";
                     case ActiveTwice(_, var other) -> "while it is active on " + other;
                 };

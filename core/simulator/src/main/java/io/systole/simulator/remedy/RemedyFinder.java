@@ -285,6 +285,7 @@ final class RemedyFinder {
                     Reason.Unmanaged _,
                     Reason.Blocked _,
                     Reason.InDoubt _,
+                    Reason.AwaitingReports _,
                     Reason.StillCopying _,
                     Reason.UnseenOnTarget _,
                     Reason.Stray _,

@@ -130,14 +130,18 @@ final class DocumentFacts {
 
     /// After a failed post-copy migration the guest may be paused forever, and its agent can't tell.
     boolean mayBeIncompleteCopy(Primitive resource) {
-        return situation
-                        .parameters(resource, Optional.empty())
-                        .getOrDefault("migrate_options", "")
-                        .contains("--postcopy")
+        return usesPostCopy(resource)
                 && situation.failedOperations().stream()
                         .anyMatch(it ->
                                 it.resource() == resource
                                         && it.entry().task().equals(Task.MIGRATE_TO));
+    }
+
+    boolean usesPostCopy(Primitive resource) {
+        return situation
+                .parameters(resource, Optional.empty())
+                .getOrDefault("migrate_options", "")
+                .contains("--postcopy");
     }
 
     /// A shutdown waits for three failed migrations, or for one until its time runs out.

@@ -93,6 +93,11 @@ public final class Invariants {
                 || (isUntouchable && (isRecovery || situation.of(node).shuttingDown()));
     }
 
+    public boolean usesPostCopy(String id) {
+        return facts.usesPostCopy(
+                (Primitive) facts.situation().inventory().resource(id).orElseThrow());
+    }
+
     /// Whether the host is lost, or about to be fenced.
     public boolean isGone(NodeName host) {
         var situation = facts.situation();

@@ -119,14 +119,20 @@ record EventPlayer(
                             });
             case REMOVE_XML -> {
                 health.everFailed.add(event.text(0));
+                health.hidden.add(event.text(0));
+                excuseForgotten();
                 cluster.resourceFaults().removeDefinition(event.text(0), event.host(1));
             }
             case RESTORE_XML ->
                     cluster.resourceFaults().restoreDefinition(event.text(0), event.host(1));
-            case REPORT_FACTS ->
-                    cluster.facts().start(Duration.ofMillis(Long.parseLong(event.text(0))));
+            case REPORT_FACTS -> {
+                var delay = Duration.ofMillis(Long.parseLong(event.text(0)));
+                health.hasPromptFacts = delay.isZero();
+                cluster.facts().start(delay);
+            }
             case FREEZE_FACTS -> {
                 health.hasStaleFacts = true;
+                excuseForgotten();
                 cluster.facts().freeze(event.host(0));
             }
             case FORCE -> {
@@ -220,12 +226,18 @@ record EventPlayer(
         change(it -> Drain.begin(it, host, cluster.now()));
     }
 
-    /// Only the history distinguishes a paused copy from the VM itself.
+    /// Without reports, only the history distinguishes a paused copy from the VM itself.
     private void forgetHistory(String resource) {
         if (!hasPausedCopy(resource) || !health.everFailed.contains(resource)) return;
-        health.faulty.add(resource);
+        if (!health.isReported(resource)) health.faulty.add(resource);
         health.forgotten.add(resource);
         if (cluster.running().hosts(resource).isEmpty()) health.frozen.add(resource);
+    }
+
+    /// For the moment at which the reports about a VM end.
+    private void excuseForgotten() {
+        for (String vm : health.forgotten)
+            if (hasPausedCopy(vm) && !health.isReported(vm)) health.faulty.add(vm);
     }
 
     boolean hasPausedCopy(String resource) {

@@ -43,7 +43,7 @@ final class Health {
     final Set<String> unawaited = new HashSet<>();
 
     /// The sources of the VMs whose last `migrate_to` was reported as failed. Only the source can tell whether a copy on the target
-    /// is complete, so that is stopped if the source is lost or fenced.
+    /// is complete, so without reports that is stopped if the source is lost or fenced.
     final Map<String, NodeName> failedDepartures = new HashMap<>();
 
     /// The number of false alarms, by resource.
@@ -54,6 +54,9 @@ final class Health {
 
     /// Whether a `systoled` has been frozen.
     boolean hasStaleFacts;
+
+    /// Whether the hosts report their facts without delay.
+    boolean hasPromptFacts;
 
     /// Whether a resource has been set to unmanaged.
     boolean hasUnmanaged;
@@ -72,6 +75,19 @@ final class Health {
     /// VMs whose history was erased while a paused copy of them existed.
     final Set<String> forgotten = new HashSet<>();
 
-    /// VMs of which a paused copy was left when the guest itself died, or is all that remains of one without a history. Only `migration-check` can detect the copy.
+    /// VMs of which a paused copy was left when the guest itself died, or is all that remains of one without a history. Without reports only `migration-check` can detect the copy.
     final Set<String> frozen = new HashSet<>();
+
+    /// VMs whose definition has been missing on a host, which then does not report the state of their domains.
+    final Set<String> hidden = new HashSet<>();
+
+    /// Whether the scheduler knows what the hypervisors know of the VM. Then a paused copy excuses nothing.
+    boolean isReported(String vm) {
+        return hasPromptFacts && !hasStaleFacts && !hidden.contains(vm);
+    }
+
+    /// Whether a paused copy may pass for the VM.
+    boolean mayBeFrozen(String vm) {
+        return frozen.contains(vm) && !isReported(vm);
+    }
 }

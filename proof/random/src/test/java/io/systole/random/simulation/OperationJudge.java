@@ -74,6 +74,7 @@ final class OperationJudge {
         boolean losesWitness =
                 Optional.ofNullable(health.failedDepartures.get(resource))
                         .filter(plan::isGone)
+                        .filter(_ -> !health.isReported(resource) || plan.usesPostCopy(resource))
                         .isPresent();
         if (losesWitness
                 || plan.necessaryInterruptions().stream()

@@ -60,7 +60,7 @@ final class StatusJudge {
                             really.containsAll(hosts)
                                     || (isFaulty && health.hasStaleFacts)
                                     || (isFaulty && !isWatched(resource))
-                                    || health.frozen.contains(resource);
+                                    || health.mayBeFrozen(resource);
                     case UNHEALTHY ->
                             !cluster.services().isUp(resource)
                                     || health.everFailed.contains(resource);
@@ -125,7 +125,7 @@ final class StatusJudge {
             if (layout.machines().contains(state.id()) && !state.nodes().isEmpty())
                 checkAtRest(state.id(), PlacedResource.State.RUNNING, state.nodes());
         for (String machine : layout.machines())
-            if (cluster.running().hosts(machine).isEmpty() && !health.frozen.contains(machine))
+            if (cluster.running().hosts(machine).isEmpty() && !health.mayBeFrozen(machine))
                 broken.accept(machine + " stays down");
         for (SimulatedHost host : cluster.hosts())
             if (host.isUp() && health.leaving.contains(host.name()))
