@@ -41,12 +41,6 @@ public final class AbortPolicy {
         return earlier.stream().filter(it -> it.subject().equals(work.subject())).count();
     }
 
-    /// Returns whether the DC is unchanged. A new DC does not wait for the operations of the former DC, and may use another
-    /// scheduler.
-    static boolean hasSameDc(Snapshot before, Snapshot now) {
-        return CibValues.dc(now.document()).equals(CibValues.dc(before.document()));
-    }
-
     /// Returns whether the host is the DC, and may still wait for a `migrate_to` that has no record. When another host joins, the
     /// DC rewrites its own history, which erases the record of a running operation.
     public static boolean mayBeHiddenOn(NodeName host, String resource, Element document) {

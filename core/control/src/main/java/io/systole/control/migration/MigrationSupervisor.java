@@ -217,6 +217,7 @@ public final class MigrationSupervisor {
                 new OutgoingMigration(
                         operation,
                         migration.get(),
+                        CibValues.dc(now.document()),
                         beforeMigration,
                         blocked,
                         guest,

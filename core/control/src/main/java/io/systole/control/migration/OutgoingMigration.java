@@ -6,6 +6,7 @@ import io.systole.control.edit.CibValues;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.view.Snapshot;
 import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.transfer.UrgentWork;
 import java.time.Duration;
@@ -35,7 +36,12 @@ final class OutgoingMigration {
 
     private final RecordedMigration operation;
     private final RunningMigration migration;
-    private final Snapshot before;
+
+    /// The DC that has begun the migration. Another one does not wait for it, and may use another scheduler.
+    private final Optional<NodeName> dc;
+
+    /// Whether a cancellation dates from before the migration, and so does not count.
+    private final boolean wasCancelled;
 
     /// The urgent work that has to wait; shared by the migrations of one transition.
     private final BlockedWork blocked;
@@ -75,11 +81,12 @@ final class OutgoingMigration {
     /// When the hypervisor last answered; null before the first query.
     private @Nullable Instant answeredAt;
 
-    /// @param before the cluster just before the migration began
+    /// @param before the cluster at the last update before the migration began
     /// @param estimatesEnd whether the hypervisor estimates the end of the whole migration, and not only of the first pass
     OutgoingMigration(
             RecordedMigration operation,
             RunningMigration migration,
+            Optional<NodeName> dc,
             Snapshot before,
             BlockedWork blocked,
             Hypervisor.Guest guest,
@@ -89,7 +96,8 @@ final class OutgoingMigration {
             Consumer<String> log) {
         this.operation = operation;
         this.migration = migration;
-        this.before = before;
+        this.dc = dc;
+        this.wasCancelled = AbortPolicy.isCancelled(migration, before);
         this.blocked = blocked;
         this.timeout = migration.timeout();
         this.guest = guest;
@@ -138,7 +146,7 @@ final class OutgoingMigration {
     /// Returns whether the record is gone, and no operation of the VM has reported since. A clean-up deletes the VM's history,
     /// and whenever a host joins, the DC rewrites its own. The DC still waits for the result, and plans nothing meanwhile.
     private boolean isErased(Snapshot now, OperationHistories histories) {
-        return AbortPolicy.hasSameDc(before, now)
+        return CibValues.dc(now.document()).equals(dc)
                 && (histories.entries(operation.host(), resource()).isEmpty()
                         || AbortPolicy.mayBeHiddenOn(
                                 migration.source(), resource(), now.document()));
@@ -164,16 +172,13 @@ final class OutgoingMigration {
         // An abort makes `migrate_to` fail. That is harmless only if the same DC still waits for
         // the result, and then probes for the VM by the policy `continuity`.
         mayEndAtTimeout =
-                AbortPolicy.hasSameDc(before, now)
+                CibValues.dc(now.document()).equals(dc)
                         && operation.isPlannedByContinuity()
                         && (running.isPresent() || (isErased(now, histories) && hasHistories(now)))
                         && !hasObstacleBesidesLeaving;
         mayAbort = mayEndAtTimeout && obstacle.isEmpty();
         timeout = now.observe().timeout(migration);
-        // A cancellation counts only if it was made after the migration began.
-        isCancelled =
-                AbortPolicy.isCancelled(migration, now)
-                        && !AbortPolicy.isCancelled(migration, before);
+        isCancelled = !wasCancelled && AbortPolicy.isCancelled(migration, now);
     }
 
     /// Returns whether the source has a section for histories. It has none in the middle of a rewrite, and after a restart of

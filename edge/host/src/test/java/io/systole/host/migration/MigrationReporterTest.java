@@ -309,6 +309,19 @@ class MigrationReporterTest {
     }
 
     @Test
+    void aMigrationThatBeginsRightAfterAnElectionIsAborted() {
+        var report = report();
+        Snapshot idle = withoutHistory(migrating());
+        report.update(idle.with(idle.document().with("dc-uuid", "2")));
+        jobInfo = "memory_total: 4000\nmemory_remaining: 3000\nmemory_bps: 1\n";
+
+        seconds = 55; // The timeout is 60 s.
+        updateUntil(report, migrating(), () -> !requests.isEmpty());
+
+        assertEquals(List.of("abort web"), requests);
+    }
+
+    @Test
     void anEarlierReportOutlastsARewriteOfTheHistory() throws IOException {
         Files.writeString(
                 directory.resolve("pacemaker.log"),
