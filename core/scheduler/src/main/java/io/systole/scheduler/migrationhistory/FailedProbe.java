@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Detects two failures that need not interrupt a resource which is known to run on another host. One is a failed probe on a host
-/// where the resource was never started. The other is a failed stop on a host from which the resource has migrated away.
+/// Detects three failures that need not interrupt a resource which is known to run on another host: a failed probe on a host
+/// where the resource was never started, a failed stop on a host from which it has migrated away, and "not running" from a
+/// monitor on a host that only seemed to have a second copy.
 ///
 /// For example, db runs on node1 and its probe fails on node2. Pacemaker considers db active on both hosts, and stops it on both.
 /// But the failed probe doesn't mean that db runs on node2. So under `continuity` db keeps running on node1, and is stopped on
@@ -19,7 +20,7 @@ import java.util.function.Predicate;
 public final class FailedProbe {
     private FailedProbe() {}
 
-    /// Whether a failed probe or stop is the only sign that the resource runs on the host, while it runs on another
+    /// Whether one of these failures is the only sign that the resource runs on the host, while it runs on another
     /// one.
     ///
     /// @param isReachable whether a node can be probed, so that its history counts
@@ -31,12 +32,27 @@ public final class FailedProbe {
         // A shortcut: most resources have neither a failure nor a migration on record.
         if (status.isUneventful(resource)) return false;
         var entries = status.entries(host, resource);
-        return isFailedProbeOrStop(latestResult(entries))
-                && wasNeverStartedOrHasLeft(entries)
-                && status.nodes().stream()
-                        .filter(other -> !other.equalsIgnoreCase(host))
-                        .filter(isReachable)
-                        .anyMatch(other -> runsOn(status.entries(other, resource)));
+        boolean hasVanished =
+                latestResult(entries)
+                        .filter(it -> it.interval().isRecurring())
+                        .filter(it -> NodeReport.meaning(it) == ProbeAnswer.ABSENT)
+                        .isPresent();
+        if (!hasVanished
+                && !(isFailedProbeOrStop(latestResult(entries))
+                        && wasNeverStartedOrHasLeft(entries))) return false;
+        return status.nodes().stream()
+                .filter(other -> !other.equalsIgnoreCase(host))
+                .filter(isReachable)
+                .map(other -> status.entries(other, resource))
+                .anyMatch(it -> hasVanished ? isMonitored(it) : runsOn(it));
+    }
+
+    /// Whether the latest result is the success of a recurring monitor.
+    private static boolean isMonitored(List<HistoryEntry> entries) {
+        List<HistoryEntry> sorted = HistoryOrder.withLateFailureLast(HistoryOrder.sorted(entries));
+        return !sorted.isEmpty()
+                && sorted.getLast().interval().isRecurring()
+                && runs(sorted.getLast());
     }
 
     private static boolean wasNeverStartedOrHasLeft(List<HistoryEntry> entries) {

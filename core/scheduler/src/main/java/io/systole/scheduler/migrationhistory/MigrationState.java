@@ -28,7 +28,7 @@ public sealed interface MigrationState {
 
     /// The resource runs on the host, and has yet to be stopped on the nodes that may have a leftover.
     ///
-    /// @param hasMigrated false if only a failed probe points to the other nodes
+    /// @param hasMigrated false if only a failed probe or monitor points to the other nodes
     record Arrived(Node host, List<Node> leftovers, boolean hasMigrated) implements MigrationState {
         public Arrived {
             leftovers = List.copyOf(leftovers);
@@ -39,7 +39,7 @@ public sealed interface MigrationState {
             String nodes = NameList.and(leftovers);
             return hasMigrated
                     ? "the clean-up on %s after its migration comes first".formatted(nodes)
-                    : "its probe failed on %s, so a precautionary stop there comes first"
+                    : "its probe or monitor failed on %s, so a precautionary stop there comes first"
                             .formatted(nodes);
         }
     }

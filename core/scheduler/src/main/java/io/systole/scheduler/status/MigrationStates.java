@@ -338,7 +338,8 @@ final class MigrationStates {
             return new MigrationState.Arrived(
                     host,
                     activity.leftovers,
-                    /* hasMigrated= */ involves(activity.name(), activity.leftovers));
+                    /* hasMigrated= */ involves(activity.name(), activity.leftovers)
+                            || evidence.failedProbes(resource).isEmpty());
         return failures > 0 && failures >= MigrationOptions.of(resource).attempts()
                 ? new MigrationState.GivenUp(host)
                 : arriving(activity.name())
