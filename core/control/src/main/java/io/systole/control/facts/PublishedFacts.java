@@ -11,8 +11,12 @@ public final class PublishedFacts {
 
     /// Returns the attribute's value; empty if there is none.
     public static String of(Element document, NodeName host) {
-        return CibValues.nodeState(document, host).stream()
-                .flatMap(state -> state.children("transient_attributes"))
+        return CibValues.nodeState(document, host).map(PublishedFacts::in).orElse("");
+    }
+
+    public static String in(Element nodeState) {
+        return nodeState
+                .children("transient_attributes")
                 .flatMap(Element::selfAndDescendants)
                 .filter(pair -> pair.attribute("name", "").equals(HostFact.ATTRIBUTE))
                 .map(pair -> pair.attribute("value", ""))

@@ -59,6 +59,7 @@ final class ClusterChanges {
                 removed.add(operation);
             traces.follow(operation, document).ifPresent(found::add);
         }
+        traces.followReports(document, at);
         var refuted = new ArrayList<FalseAlarm>();
         for (PastOperation operation : found)
             alarms.follow(operation, document).ifPresent(refuted::add);

@@ -34,8 +34,7 @@ public record Downtime(
         return new Downtime(resource, cause, host, from, Optional.empty(), Optional.empty());
     }
 
-    Downtime endedBy(PastOperation start) {
-        return new Downtime(
-                resource, cause, host, from, Optional.of(start.ended()), Optional.of(start.host()));
+    Downtime endedOn(NodeName startHost, Instant at) {
+        return new Downtime(resource, cause, host, from, Optional.of(at), Optional.of(startHost));
     }
 }

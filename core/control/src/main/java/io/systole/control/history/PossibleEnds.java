@@ -15,6 +15,9 @@ final class PossibleEnds {
 
     private final List<End> ends = new ArrayList<>();
 
+    /// The host whose monitor has said "not running", and now reports an error, as for a resource that runs badly.
+    private Optional<NodeName> doubted = Optional.empty();
+
     void add(Cause cause, NodeName host, Instant at, boolean wasLikely) {
         ends.add(new End(cause, host, at, wasLikely));
     }
@@ -26,6 +29,19 @@ final class PossibleEnds {
 
     void clear() {
         ends.clear();
+        trustCrash();
+    }
+
+    void doubtCrash(NodeName host) {
+        if (isLikely(Cause.CRASHED)) doubted = Optional.of(host);
+    }
+
+    void trustCrash() {
+        doubted = Optional.empty();
+    }
+
+    boolean isDoubtedOn(NodeName host) {
+        return doubted.filter(host::equals).isPresent();
     }
 
     boolean isEmpty() {
@@ -40,7 +56,7 @@ final class PossibleEnds {
     /// Returns the downtime that has begun with one of these ends. If they differ, its cause is unknown, and it counts from
     /// the last one.
     Optional<Downtime> downtime(String resource) {
-        if (ends.isEmpty()) return Optional.empty();
+        if (ends.isEmpty() || doubted.isPresent()) return Optional.empty();
         End last = ends.getLast();
         if (ends.stream().anyMatch(it -> it.cause() != last.cause()))
             return Optional.of(Downtime.open(resource, Cause.UNKNOWN, last.host(), last.at()));

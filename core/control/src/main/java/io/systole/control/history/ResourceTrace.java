@@ -1,7 +1,8 @@
 package io.systole.control.history;
 
+import io.systole.cib.status.HostFact.DomainState;
 import io.systole.control.history.Downtime.Cause;
-import io.systole.model.ExecutionStatus;
+import io.systole.control.history.OpenMigrations.Source;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -21,13 +22,6 @@ import java.util.function.Consumer;
 /// An operation without a result may have had its effect, and a failed migration may have arrived. So a host is ruled out only
 /// by an answer, a stop or its loss.
 final class ResourceTrace {
-    /// What the source has answered since the latest `migrate_to`.
-    private enum Source {
-        UNANSWERED,
-        STAYED,
-        LEFT
-    }
-
     private record PendingStop(Instant began, Presence of) {}
 
     private final String resource;
@@ -37,20 +31,14 @@ final class ResourceTrace {
     private final Map<NodeName, Presence> presences = new LinkedHashMap<>();
     private final PossibleEnds ends = new PossibleEnds();
 
-    /// Each `migrate_to` without an arrival, by target. A new DC may begin a second one.
-    private final Map<NodeName, PastOperation> departures = new LinkedHashMap<>();
-
-    private Source source = Source.UNANSWERED;
+    private final OpenMigrations migrations = new OpenMigrations();
     private final Map<NodeName, PendingStop> stops = new HashMap<>();
 
-    /// The hosts on which a start has begun, and has not succeeded.
-    private final Set<NodeName> starts = new HashSet<>();
+    /// The starts that have begun, and have not succeeded.
+    private final Map<NodeName, PastOperation> starts = new HashMap<>();
 
     /// The targets on which `migrate_from` has not found the definition.
     private final Set<NodeName> withoutDefinition = new HashSet<>();
-
-    /// Whether the monitor that said "not running" now reports an error, as for a resource that runs badly.
-    private boolean isCrashInDoubt;
 
     /// @param lostHosts a view of the hosts that are lost or fenced, with the time
     /// @param ended receives each downtime at its end
@@ -67,7 +55,7 @@ final class ResourceTrace {
                 .removeIf(it ->
                         it.getValue() == Presence.RUNNING && !activeHosts.contains(it.getKey()));
         for (NodeName host : activeHosts)
-            if (!starts.contains(host)) presences.putIfAbsent(host, Presence.RUNNING);
+            if (!starts.containsKey(host)) presences.putIfAbsent(host, Presence.RUNNING);
         ends.clear();
     }
 
@@ -78,7 +66,7 @@ final class ResourceTrace {
     }
 
     boolean mayRunOn(NodeName host) {
-        return presenceOn(host).mayRun() || starts.contains(host);
+        return presenceOn(host).mayRun() || starts.containsKey(host) || ends.isDoubtedOn(host);
     }
 
     private Presence presenceOn(NodeName host) {
@@ -97,7 +85,9 @@ final class ResourceTrace {
         Presence here = presences.getOrDefault(host, Presence.RUNNING);
         if (!here.mayRun()) return here;
         if (here == Presence.RUNNING)
-            return source == Source.UNANSWERED && isKept(Presence.FOUND) && isSource(host)
+            return migrations.source() == Source.UNANSWERED
+                            && isKept(Presence.FOUND)
+                            && migrations.isSource(host)
                     ? Presence.LEFTOVER
                     : here;
         boolean isElsewhere = isKept(Presence.RUNNING) || ends.isLikely(Cause.LOST);
@@ -112,24 +102,43 @@ final class ResourceTrace {
                 .anyMatch(stop -> stop == null || stop.of() == Presence.RUNNING);
     }
 
-    private boolean isSource(NodeName host) {
-        return departures.values().stream().anyMatch(it -> it.host().equals(host));
-    }
-
     /// Returns the present downtime. A resource that is lost with the source of its migration counts as down until it is found.
     Optional<Downtime> downtime() {
         boolean mayRun =
                 ends.isLikely(Cause.LOST) ? presences.containsValue(Presence.FOUND) : mayRun();
-        return mayRun || isCrashInDoubt ? Optional.empty() : ends.downtime(resource);
+        return mayRun ? Optional.empty() : ends.downtime(resource);
     }
 
     // ---- Changes.
 
     void lose(NodeName host, Instant at) {
+        if (ends.isDoubtedOn(host)) ends.trustCrash();
         stops.remove(host);
         starts.remove(host);
         end(host, Cause.LOST, at);
-        isCrashInDoubt = false;
+    }
+
+    /// An unmanaged resource may keep running on a host that has left. But no probe will show whether a migration has arrived.
+    void leave(NodeName host, Instant at) {
+        if (presenceOn(host).isUnconfirmed()) end(host, Cause.UNKNOWN, at);
+    }
+
+    /// Processes the current report of a hypervisor, which can tell the guest from a paused copy.
+    void follow(NodeName host, DomainState state, Instant at) {
+        if (state == DomainState.RUNNING) {
+            migrations.answer(host, Source.STAYED);
+            Optional<PastOperation> departure = migrations.to(host);
+            if (departure.isEmpty()) confirm(host, at);
+            else {
+                moveTo(host, departure.get(), at);
+                migrations.answer(departure.get().host(), Source.LEFT);
+            }
+        } else if (state == DomainState.INCOMPLETE) {
+            if (runsOn(host)) end(host, Cause.CRASHED, at);
+            else if (migrations.mayContinueTo(host) && presences.containsValue(Presence.RUNNING))
+                return;
+            presences.put(host, Presence.INCOMPLETE_COPY);
+        }
     }
 
     /// Processes the next operation.
@@ -138,6 +147,7 @@ final class ResourceTrace {
     /// @return the arrival of a migration, if this operation is the last of the probes that prove it
     Optional<PastOperation> follow(PastOperation operation, boolean mayMiss) {
         NodeName host = operation.host();
+        if (!operation.is(Task.MONITOR) || operation.saysStopped()) ends.trustCrash();
         if (operation.hasSucceeded()) withoutDefinition.remove(host);
         switch (operation.task()) {
             case Task.START -> start(operation);
@@ -146,9 +156,11 @@ final class ResourceTrace {
             case Task.MIGRATE_FROM -> arrive(operation);
             case Task.MONITOR -> {
                 if (operation.hasSucceeded()) found(operation);
-                else if (!operation.saysStopped()) doubtCrash(operation);
-                else if (!mayMiss && !withoutDefinition.contains(host)) missed(operation);
-                return operation.isPending() ? Optional.empty() : inferArrival(operation);
+                else if (operation.isPending()) return Optional.empty();
+                else if (!operation.saysStopped()) {
+                    if (operation.isRecurring()) ends.doubtCrash(host);
+                } else if (!mayMiss && !withoutDefinition.contains(host)) missed(operation);
+                return inferArrival(operation);
             }
             default -> {}
         }
@@ -165,26 +177,32 @@ final class ResourceTrace {
             else if (!host.equals(start.host())) end(host, Cause.UNKNOWN, start.began());
         }
         if (!runsOn(start.host())) presences.remove(start.host());
-        departures.clear();
-        isCrashInDoubt = false;
-        starts.add(start.host());
-        if (start.hasSucceeded()) confirm(start.host(), start);
+        migrations.clear();
+        starts.put(start.host(), start);
+        if (start.hasSucceeded()) confirm(start.host(), start.ended());
     }
 
     private void stop(PastOperation stop) {
         NodeName host = stop.host();
-        isCrashInDoubt = false;
         if (stop.isPending()) {
             stops.putIfAbsent(host, new PendingStop(stop.began(), stoppedOn(host)));
-            if (source == Source.STAYED && presenceOn(host).isUnconfirmed()) ruleOut(host);
+            if (migrations.source() == Source.STAYED && presenceOn(host).isUnconfirmed())
+                ruleOut(host);
             return;
         }
         PendingStop first = stops.remove(host);
         if (!stop.hasSucceeded()) return;
+        // A start whose result was lost may have worked, or not.
+        PastOperation start = starts.get(host);
+        boolean mayHaveStarted = start != null && start.isPending() && !runsOn(host);
+        if (start != null && mayHaveStarted) confirm(host, start.ended());
         starts.remove(host);
-        end(host, Cause.STOPPED, first == null ? stop.began() : first.began());
+        end(
+                host,
+                mayHaveStarted ? Cause.UNKNOWN : Cause.STOPPED,
+                first == null ? stop.began() : first.began());
         presences.replace(host, Presence.LEFTOVER);
-        departures.remove(host);
+        migrations.remove(host);
     }
 
     private void depart(PastOperation departure) {
@@ -192,7 +210,7 @@ final class ResourceTrace {
         NodeName target = departure.target();
         // A migration shows where the resource runs, if nothing else has shown it.
         if (!mayRun() && ends.isEmpty()) presences.put(host, Presence.RUNNING);
-        if (departure.hasSucceeded()) moveTo(target, departure);
+        if (departure.hasSucceeded()) moveTo(target, departure, departure.ended());
         else if (runsOn(target)) return; // A new DC has repeated a migration that has arrived.
         else {
             boolean mayArrive = presenceOn(host).mayRun() && !lostHosts.containsKey(target);
@@ -200,8 +218,7 @@ final class ResourceTrace {
             // A migration that has outlasted its target has not arrived.
             if (!departure.isPending()) ends.ruleOut(target);
         }
-        departures.put(target, departure);
-        source = Source.UNANSWERED;
+        migrations.add(departure);
         // The source may report its success after the target is lost.
         Optional.ofNullable(lostHosts.get(target)).ifPresent(at -> lose(target, at));
     }
@@ -209,14 +226,15 @@ final class ResourceTrace {
     private void arrive(PastOperation arrival) {
         boolean lacksDefinition = arrival.entry().exitCode() == ExitCode.NOT_INSTALLED;
         if (lacksDefinition) withoutDefinition.add(arrival.host());
-        if (arrival.hasSucceeded() || lacksDefinition) moveTo(arrival.host(), arrival);
-        if (arrival.hasSucceeded()) departures.clear();
+        if (arrival.hasSucceeded() || lacksDefinition)
+            moveTo(arrival.host(), arrival, arrival.ended());
+        if (arrival.hasSucceeded()) migrations.clear();
     }
 
-    private void moveTo(NodeName target, PastOperation migration) {
+    private void moveTo(NodeName target, PastOperation migration, Instant at) {
         presences.put(migration.source(), Presence.LEFTOVER);
         presences.values().removeIf(it -> it == Presence.RUNNING);
-        confirm(target, migration);
+        confirm(target, at);
     }
 
     /// Processes a monitor that says "running". A probe says that of a paused copy, too. A recurring monitor runs only where
@@ -224,55 +242,47 @@ final class ResourceTrace {
     private void found(PastOperation monitor) {
         NodeName host = monitor.host();
         stops.remove(host);
-        if (isSource(host)) source = Source.STAYED;
-        PastOperation departure = departures.get(host);
+        if (!monitor.isRecurring() && presenceOn(host) == Presence.INCOMPLETE_COPY) return;
+        migrations.answer(host, Source.STAYED);
         if (monitor.isRecurring() || runsOn(host)) {
             // The guest may yet leave if its agent was killed.
             var stillCopying = new LinkedHashMap<>(presences);
-            stillCopying.keySet().removeIf(it -> monitor.isRecurring() || !mayOutliveAgent(it));
-            confirm(host, monitor);
+            stillCopying
+                    .keySet()
+                    .removeIf(it -> monitor.isRecurring() || !migrations.mayContinueTo(it));
+            confirm(host, monitor.ended());
             presences.putAll(stillCopying);
-        } else if (departure != null) {
-            boolean isCopy = source == Source.STAYED && !mayOutliveAgent(host);
+        } else if (migrations.to(host).isPresent()) {
+            boolean isCopy =
+                    migrations.source() == Source.STAYED && !migrations.mayContinueTo(host);
             presences.put(host, isCopy ? Presence.INCOMPLETE_COPY : Presence.FOUND);
         } else if (!presences.containsKey(host) || !presences.containsValue(Presence.RUNNING))
-            confirm(host, monitor);
-    }
-
-    private boolean mayOutliveAgent(NodeName target) {
-        PastOperation departure = departures.get(target);
-        return departure != null
-                && (departure.isPending()
-                        || departure.entry().status() == ExecutionStatus.TIMED_OUT.code());
+            confirm(host, monitor.ended());
     }
 
     /// Processes a monitor that says "not running".
     private void missed(PastOperation monitor) {
         NodeName host = monitor.host();
-        isCrashInDoubt = false;
         starts.remove(host);
-        if (isSource(host)) source = Source.LEFT;
+        migrations.answer(host, Source.LEFT);
         PendingStop stop = stops.remove(host);
         if (stop != null) end(host, Cause.STOPPED, stop.began());
         else if (runsOn(host)) end(host, Cause.CRASHED, monitor.began());
         else if (presences.containsKey(host)) presences.put(host, Presence.LEFTOVER);
-        if (!mayOutliveAgent(host)) departures.remove(host);
-    }
-
-    private void doubtCrash(PastOperation monitor) {
-        isCrashInDoubt |=
-                monitor.isRecurring() && !monitor.isPending() && ends.isLikely(Cause.CRASHED);
+        if (!migrations.mayContinueTo(host)) migrations.remove(host);
     }
 
     /// Without a successful `migrate_from`, a migration has arrived once the resource is gone from its source, and a monitor
     /// has found it on the target.
     private Optional<PastOperation> inferArrival(PastOperation monitor) {
-        for (PastOperation departure : departures.values()) {
+        for (PastOperation departure : migrations.departed()) {
             NodeName target = departure.target();
             boolean isFound =
                     presences.get(target) == Presence.FOUND
-                            || (monitor.host().equals(target) && monitor.hasSucceeded());
-            if (isFound && (source == Source.LEFT || departure.hasSucceeded())) {
+                            || (monitor.host().equals(target)
+                                    && monitor.hasSucceeded()
+                                    && runsOn(target));
+            if (isFound) {
                 PastOperation arrival = monitor.asArrivalOf(departure);
                 arrive(arrival);
                 return Optional.of(arrival);
@@ -283,14 +293,13 @@ final class ResourceTrace {
 
     /// Notes that the resource runs on the host, which ends its downtime. That was real if the resource was stopped or a start
     /// has begun there. Otherwise it was a false alarm, a migration has arrived, or a lost host is back.
-    private void confirm(NodeName host, PastOperation operation) {
-        boolean wasStarted = starts.contains(host);
+    private void confirm(NodeName host, Instant at) {
+        boolean wasStarted = starts.containsKey(host);
         downtime()
                 .filter(it -> wasStarted || it.cause() == Cause.STOPPED)
-                .ifPresent(it -> ended.accept(it.endedBy(operation)));
+                .ifPresent(it -> ended.accept(it.endedOn(host, at)));
         ends.clear();
         starts.clear();
-        isCrashInDoubt = false;
         presences.replaceAll((_, it) -> it.isUnconfirmed() ? it.asLeftover() : it);
         presences.put(host, Presence.RUNNING);
     }
@@ -298,13 +307,19 @@ final class ResourceTrace {
     /// Notes that the host no longer has the resource, and that this is how it has ended if it was there.
     private void end(NodeName host, Cause cause, Instant at) {
         Presence was = presenceOn(host);
-        boolean isMigrationEnd = was.isUnconfirmed() || isSource(host);
+        boolean isMigrationEnd = was.isUnconfirmed() || migrations.isSource(host);
         if (!was.mayRun()) return;
         ruleOut(host);
         boolean isElsewhere =
                 presences.containsValue(Presence.RUNNING)
-                        && (was == Presence.RUNNING || source == Source.STAYED);
-        if (!isElsewhere) ends.add(cause, host, at, /* wasLikely= */ was == Presence.RUNNING);
+                        && (was == Presence.RUNNING || migrations.source() == Source.STAYED);
+        // A migration that was still copying when its source was lost has not arrived.
+        boolean wasCutOff =
+                was.isUnconfirmed()
+                        && ends.isLikely(Cause.LOST)
+                        && migrations.to(host).filter(PastOperation::isPending).isPresent();
+        if (!isElsewhere && !wasCutOff)
+            ends.add(cause, host, at, /* wasLikely= */ was == Presence.RUNNING);
         // Only a migration leaves a leftover.
         if (!isMigrationEnd) presences.remove(host);
     }

@@ -2,6 +2,7 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.HostFact;
+import io.systole.cib.status.OperationHistories;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.CibValues;
 import io.systole.control.facts.PublishedFacts;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 final class ResourceTraces {
     private final Map<String, ResourceTrace> traces = new TreeMap<>();
     private final Map<NodeName, Instant> lostHosts = new HashMap<>();
+    private final Map<NodeName, String> lastFacts = new HashMap<>();
     private final List<Downtime> ended = new ArrayList<>();
 
     /// @param operations all those of the first CIB, the oldest first
@@ -39,10 +41,15 @@ final class ResourceTraces {
     }
 
     void follow(HostEvent event) {
-        if (event.what() == HostEvent.Kind.JOINED) lostHosts.remove(event.host());
-        if (event.what() != HostEvent.Kind.LOST && event.what() != HostEvent.Kind.FENCED) return;
-        lostHosts.putIfAbsent(event.host(), event.at());
-        traces.values().forEach(it -> it.lose(event.host(), event.at()));
+        switch (event.what()) {
+            case JOINED -> lostHosts.remove(event.host());
+            case LEFT -> traces.values().forEach(it -> it.leave(event.host(), event.at()));
+            case LOST, FENCED, CONFIRMED_OFF -> {
+                lostHosts.putIfAbsent(event.host(), event.at());
+                traces.values().forEach(it -> it.lose(event.host(), event.at()));
+            }
+            case FENCING_FAILED -> {}
+        }
     }
 
     /// @return the arrival of a migration, if this operation is the last of the probes that prove it
@@ -53,6 +60,25 @@ final class ResourceTraces {
                         && trace.mayRunOn(operation.host())
                         && mayMiss(operation, document);
         return trace.follow(operation, mayMiss);
+    }
+
+    /// Processes the states of domains that the hosts report in this CIB. Call this after its operations.
+    void followReports(Element document, Instant at) {
+        for (Element state :
+                document.children("status").flatMap(it -> it.children("node_state")).toList()) {
+            var host = new NodeName(state.attribute("uname", state.id()));
+            String facts = PublishedFacts.in(state);
+            if (facts.equals(lastFacts.put(host, facts)) || lostHosts.containsKey(host)) continue;
+            var domains =
+                    HostFact.parse(facts).stream()
+                            .filter(HostFact.Domain.class::isInstance)
+                            .map(HostFact.Domain.class::cast)
+                            .toList();
+            if (domains.isEmpty()) continue;
+            var histories = OperationHistories.of(document);
+            for (HostFact.Domain it : domains)
+                if (it.isCurrent(histories)) of(it.resource()).follow(host, it.state(), at);
+        }
     }
 
     /// Returns whether the agent does not look for the guest that runs: it has changed parameters, or lacks the definition.

@@ -327,6 +327,25 @@ class WhatHappenedTest {
     }
 
     @Test
+    void theCopyThatALostSourceWasStillFillingIsNoSecondCause() {
+        result(1, "migrate_to", -1);
+        becomes(LOST);
+        result(2, "monitor", 0);
+        result(2, "stop", 0);
+        result(2, "start", 0);
+        assertEquals(List.of(Downtime.Cause.LOST), causes());
+    }
+
+    @Test
+    void aStartWhoseResultWasLostMayHaveWorked() {
+        result(1, "stop", 0);
+        result(1, "start", -1);
+        result(1, "monitor", 1);
+        result(1, "stop", 0);
+        assertEquals(List.of(Downtime.Cause.STOPPED, Downtime.Cause.UNKNOWN), causes());
+    }
+
+    @Test
     void aStopWhoseResultWasLostIsNoCrash() {
         result(1, "stop", -1);
         result(1, "monitor", 7);

@@ -17,7 +17,6 @@ import io.systole.model.Task;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.ResourceCounters;
 import io.systole.simulated.SimulatedCluster;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -40,7 +39,7 @@ final class TimelineJudge {
         UNNOTICED
     }
 
-    /// @param isInDoubt whether no result had shown on which end of a migration the guest was
+    /// @param isInDoubt whether no result had shown where the guest was, after a migration or a start
     private record Outage(End end, boolean isInDoubt) {
         boolean fits(Downtime.Cause shown) {
             return switch (shown) {
@@ -56,7 +55,8 @@ final class TimelineJudge {
         }
     }
 
-    private record Departure(NodeName source, Instant at) {}
+    /// A start, or a migration away from this host.
+    private record Attempt(NodeName host, long second) {}
 
     private final SimulatedCluster cluster;
     private final Layout layout;
@@ -67,8 +67,8 @@ final class TimelineJudge {
     private final Map<String, NodeName> lastHosts = new HashMap<>();
     private final Map<String, List<Outage>> outages = new HashMap<>();
 
-    /// The migrations after which no result has shown where the guest is.
-    private final Map<String, Departure> inDoubt = new HashMap<>();
+    /// The attempts after which no result has shown where the guest is.
+    private final Map<String, Attempt> inDoubt = new HashMap<>();
 
     /// They have crashed, and the cluster has not stopped them since.
     private final Set<String> awaitingNotice = new HashSet<>();
@@ -99,7 +99,10 @@ final class TimelineJudge {
             }
             NodeName last = lastHosts.get(vm);
             if (last == null || !cluster.running().hosts(vm).isEmpty()) awaitingNotice.remove(vm);
-            else if (awaitingNotice.contains(vm)) {
+            else if (awaitingNotice.contains(vm) && isCopyTakenFor(vm)) {
+                outages(vm).set(outages(vm).size() - 1, new Outage(End.UNNOTICED, true));
+                awaitingNotice.remove(vm);
+            } else if (awaitingNotice.contains(vm)) {
                 if (isNoticed(vm, last))
                     outages(vm).add(new Outage(End.CRASH, outages(vm).removeLast().isInDoubt()));
                 else if (latest(vm, last).anyMatch(it -> it.task().equals(Task.STOP)))
@@ -111,18 +114,40 @@ final class TimelineJudge {
     }
 
     void called(AgentCall call, NodeName host) {
-        if (call.is(Task.MIGRATE_TO) && cluster.running().runs(call.resource(), host))
-            inDoubt.put(call.resource(), new Departure(host, cluster.now()));
+        String vm = call.resource();
+        if (!call.is(Task.MIGRATE_TO) && !call.is(Task.START)) return;
+        // The cluster acts before it has learnt of the crash, which the results then obscure.
+        if (awaitingNotice.contains(vm) && outages(vm).getLast().end() == End.UNNOTICED)
+            outages(vm).set(outages(vm).size() - 1, new Outage(End.UNNOTICED, true));
+        if (layout.machines().contains(vm)
+                && (call.is(Task.START) || cluster.running().runs(vm, host)))
+            inDoubt.put(vm, new Attempt(host, cluster.now().getEpochSecond()));
     }
 
-    /// Its host has reported a success since the migration began. A probe on the target does not count: it finds a paused copy, too.
-    private boolean isLocated(String vm, Departure departure) {
-        NodeName host = lastHosts.get(vm);
-        return latest(vm, host)
-                .anyMatch(it ->
-                        it.succeeded()
-                                && it.lastChange() > departure.at().getEpochSecond()
-                                && (!it.isProbe() || host.equals(departure.source())));
+    /// Its host has reported a success since the attempt began. A probe on a target does not count, because it finds a paused
+    /// copy, too. Nor does anything count while there is such a copy, which libvirt may yet complete.
+    private boolean isLocated(String vm, Attempt attempt) {
+        var running = cluster.running();
+        NodeName host = running.host(vm).orElse(null);
+        return host != null
+                && cluster.hosts().stream().filter(it -> running.isThere(vm, it.name())).count()
+                        == 1
+                && latest(vm, host)
+                        .filter(it ->
+                                it.succeeded() && (!it.isProbe() || host.equals(attempt.host())))
+                        .anyMatch(it ->
+                                it.lastChange() > attempt.second()
+                                        || (it.task().equals(Task.START)
+                                                && it.lastChange() == attempt.second()));
+    }
+
+    /// An agent has called a paused copy running, and no hypervisor's report corrects it. `docs/reference/limits.md` names this.
+    private boolean isCopyTakenFor(String vm) {
+        return !health.isReported(vm)
+                && cluster.hosts().stream()
+                        .filter(it -> cluster.running().isThere(vm, it.name()))
+                        .flatMap(it -> latest(vm, it.name()))
+                        .anyMatch(it -> it.task().equals(Task.MONITOR) && it.succeeded());
     }
 
     /// Its host is lost, or a monitor there has reported that it does not run.
