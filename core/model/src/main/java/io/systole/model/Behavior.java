@@ -39,6 +39,8 @@ public enum Behavior {
     STOP_PROMOTABLE_LAST,
     /// A failed or unanswered monitor is repeated before it counts (`monitor-retries`).
     RETRY_FAILED_MONITOR,
+    /// If the hypervisor reports a guest as absent, its monitor runs at once, and needs no repetition if it agrees.
+    CHECK_ABSENT_GUESTS,
     /// A failure counts even if the history shows it out of order or as pending.
     READ_HIDDEN_FAILURES,
     /// After a parameter has changed, a monitor with the new value can replace the restart (`on-change`).

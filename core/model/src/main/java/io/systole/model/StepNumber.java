@@ -11,6 +11,7 @@ package io.systole.model;
 /// | none | up to 499,999 |
 /// | how many live migrations to a host have failed in a row, including this one if it fails | 1,000,000 × failures more |
 /// | in a recurring monitor instead: the state of a monitor retry | 1,000,000 × the retry's code more |
+/// | in a recurring monitor instead: it runs because the hypervisor has reported the guest absent | 961,000,000 more |
 /// | the step checks a resource after its live migration, at an OCF check level | 1,000,000,000 + 1,000,000 × level more |
 /// | the step monitors a resource with its changed parameters | 2,100,000,000 + 1,000,000 × check number more |
 /// | the probe is repeated because another host has lost its history | 2,120,000,000 more |
@@ -21,6 +22,7 @@ public record StepNumber(int number, Note note) {
 
     private static final int CHANGE_CHECK = 2_100_000_000;
     private static final int NOTE_UNIT = 1_000_000;
+    private static final int CRASH_CHECK = 961_000_000;
     private static final int ARRIVAL_CHECK = 1_000_000_000;
     private static final int REPEATED_PROBE = 2_120_000_000;
     private static final int MAX_FAILURES = 999;
@@ -60,6 +62,13 @@ public record StepNumber(int number, Note note) {
             }
         }
 
+        /// The note of a recurring monitor that was started again because the hypervisor had reported the guest absent. Earlier
+        /// versions read it as a [MonitorRetry] without an alarm.
+        record CrashCheck() implements Note {
+            /// The meta-attribute that marks the step.
+            public static final String META = "crash_check";
+        }
+
         /// The note of a live migration that `continuity` has planned, and of the probes that follow its failure.
         ///
         /// @param inARow how many migrations to the target have failed in a row, including this one if it fails
@@ -82,6 +91,7 @@ public record StepNumber(int number, Note note) {
     /// Returns the note in the step number of a recurring operation. Monitor retries use the same range of numbers as
     /// migration failures, so [#noteIn] alone would mistake one for the other.
     public static Note noteInRecurring(long written) {
+        if (written / NOTE_UNIT == CRASH_CHECK / NOTE_UNIT) return new Note.CrashCheck();
         Note note = noteIn(written);
         if (note instanceof Note.MigrationFailures(int code)) return Note.MonitorRetry.of(code);
         return note instanceof Note.ChangeCheck ? note : Note.NONE;
@@ -93,6 +103,7 @@ public record StepNumber(int number, Note note) {
         return switch (note) {
             case Note.None _ -> number;
             case Note.RepeatedProbe _ -> number + REPEATED_PROBE;
+            case Note.CrashCheck _ -> number + CRASH_CHECK;
             case Note.ChangeCheck(int question) -> number + CHANGE_CHECK + NOTE_UNIT * question;
             case Note.MonitorRetry retry -> number + NOTE_UNIT * retry.code();
             case Note.MigrationFailures(int inARow) ->

@@ -125,6 +125,7 @@ public record Step(
                         .or(() -> number("migration_check").map(Note.ArrivalCheck::new))
                         .or(() -> number("change_check").map(Note.ChangeCheck::new))
                         .or(() -> number("repeated_probe").map(_ -> new Note.RepeatedProbe()))
+                        .or(() -> meta(Note.CrashCheck.META).map(_ -> new Note.CrashCheck()))
                         .or(this::monitorRetry)
                         .orElse(Note.NONE);
         var number = new StepNumber(id, note);

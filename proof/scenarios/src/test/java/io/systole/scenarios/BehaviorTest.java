@@ -39,6 +39,7 @@ class BehaviorTest {
             case AWAIT_SERVICE_IN_BACKGROUND -> "a-start-does-not-wait-for-its-service";
             case STOP_PROMOTABLE_LAST -> "a-promotable-instance-stops-after-the-migrations";
             case RETRY_FAILED_MONITOR -> "a-failed-monitor-is-repeated";
+            case CHECK_ABSENT_GUESTS -> "a-guest-that-is-reported-absent-is-monitored-at-once";
             case READ_HIDDEN_FAILURES -> "a-monitor-failure-counts-after-an-earlier-probe";
             case KEEP_AFTER_CHANGE -> "a-changed-vm-is-asked-for";
             case HOLD_WITHOUT_CONSENT -> "a-drain-without-another-node-stops-nothing";

@@ -48,6 +48,21 @@ record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
                 : Optional.empty();
     }
 
+    /// Whether the entry is of a monitor that was started for a [SuspectedCrash].
+    static boolean isCrashCheck(HistoryEntry entry) {
+        return entry.note() instanceof Note.CrashCheck;
+    }
+
+    /// Whether the failure confirms a [SuspectedCrash]: the first run of its check has not found the guest. Later runs of
+    /// that monitor have the same note, but the success of the first is recorded beside them.
+    boolean confirmsCrash(HistoryEntry failure) {
+        return isCrashCheck(failure)
+                && failure.exitCode() == ExitCode.NOT_RUNNING
+                && results.stream()
+                        .filter(MonitorHistory::hasSucceeded)
+                        .noneMatch(it -> it.transitionKey().equals(failure.transitionKey()));
+    }
+
     Optional<HistoryEntry> lastFailure() {
         return failures.isEmpty() ? Optional.empty() : Optional.of(failures.getLast());
     }

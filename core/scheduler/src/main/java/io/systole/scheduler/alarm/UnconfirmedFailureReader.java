@@ -26,6 +26,7 @@ import java.util.Optional;
 /// | the last failure comes from | consequence |
 /// |---|---|
 /// | any monitor, and all have succeeded since | a false alarm |
+/// | the check of a [SuspectedCrash], which says "not running" | the resource has failed |
 /// | an ordinary monitor | the monitors are repeated, unless three alarms came shortly before |
 /// | a repetition that timed out | the monitors are repeated again, `monitor-retries` times in all |
 /// | a repetition that did not time out | the resource has failed |
@@ -154,6 +155,7 @@ public final class UnconfirmedFailureReader {
 
     /// Handles a failure after which not all monitors have succeeded. Returns empty if the failure counts.
     private Optional<UnconfirmedFailure> beforeRefutation(HistoryEntry failure) {
+        if (history.confirmsCrash(failure)) return Optional.empty();
         MonitorRetry note = MonitorHistory.noteOf(failure).orElse(NO_NOTE);
         boolean isNew = note.question() == 0;
         boolean shouldRetry =
@@ -175,6 +177,13 @@ public final class UnconfirmedFailureReader {
     private Optional<UnconfirmedFailure> afterRefutation() {
         HistoryEntry last = history.results().getLast();
         List<MonitorRetry> notes = monitors.stream().flatMap(it -> noteOf(it).stream()).toList();
+        // A crash check has replaced the notes of an earlier alarm, whose failure is still listed.
+        if (notes.isEmpty()
+                && MonitorHistory.isCrashCheck(last)
+                && history.failures().stream().noneMatch(MonitorHistory::isCrashCheck))
+            return history.lastFailure()
+                    .flatMap(it ->
+                            unconfirmedFailure(Stage.PAST, it, /* alarms= */ 0, /* retry= */ 0));
         // Without a note the monitors have recovered before they could be repeated.
         if (notes.isEmpty())
             return history.lastFailure()

@@ -1,4 +1,5 @@
-/// Finds unconfirmed failures: failed monitors that are repeated before they count. Only the policy `continuity` repeats them.
+/// Finds unconfirmed failures: failed monitors that are repeated before they count, and crashes that only a hypervisor has
+/// reported. Only the policy `continuity` checks them.
 @NullMarked
 package io.systole.scheduler.alarm;
 

@@ -1,5 +1,6 @@
 package io.systole.scheduler.recovery;
 
+import io.systole.model.StepNumber.Note.CrashCheck;
 import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;
@@ -82,6 +83,9 @@ public final class UrgentActions {
     private Optional<UrgentWork> urgentMonitor(PlannedAction monitor) {
         Primitive resource = monitor.primitive().orElse(null);
         if (resource == null || resource.isFenceDevice()) return Optional.empty();
+        // The check of a suspected crash is the first step of the recovery.
+        if (monitor.meta().containsKey(CrashCheck.META))
+            return Optional.of(new UrgentWork.Recovery(resource.baseId()));
         String code = monitor.meta().get(MonitorRetry.META);
         // `question()` numbers the repetitions of a failed monitor from 1. It is 0 once a
         // repetition has answered.

@@ -1,8 +1,12 @@
 package io.systole.scheduler.recurring;
 
+import io.systole.model.StepNumber.Note.CrashCheck;
 import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
+import io.systole.scheduler.alarm.SuspectedCrash;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
@@ -12,7 +16,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Plans the repetition of a failed monitor ([UnconfirmedFailure]), and clears the failure after a false alarm.
+/// Plans the repetition of a failed monitor ([UnconfirmedFailure]), and clears the failure after a false alarm. Also plans the
+/// check of a [SuspectedCrash].
 ///
 /// The monitors are added when the rest of the plan is final, and wait for none of its actions. So no other resource can delay
 /// the confirmation of a failure. The resource's other actions on that host wait for the monitors.
@@ -32,17 +37,44 @@ public final class MonitorRetries {
             if (failure.needsSteps()
                     && !planning.assignment().of(failure.node()).contact().needsReset())
                 plan(planning, failure);
+        for (SuspectedCrash crash : planning.situation().suspectedCrashes()) plan(planning, crash);
+    }
+
+    /// Runs the VM's monitor at once, unless the VM is stopped anyway. Nor does it run with changed parameters, which may be
+    /// invalid or name another guest.
+    private static void plan(Planning planning, SuspectedCrash crash) {
+        Primitive vm = crash.vm();
+        PlanDraft draft = planning.draft();
+        List<Action> otherActions = otherActions(draft, vm, crash.node());
+        boolean isStopped = isDue(Task.STOP, otherActions) && !isDue(Task.MIGRATE_TO, otherActions);
+        if (isStopped
+                || !planning.assignment().isManaged(vm)
+                || planning.drift().needsChangeMonitor(vm)
+                || planning.drift().isReplaced(vm)) return;
+        Action monitor = draft.addUnindexed(vm, Task.MONITOR, crash.monitor(), crash.node());
+        monitor.setMeta(CrashCheck.META, "true");
+        monitor.setMeta("start-delay", "0");
+        monitor.setMeta("record-pending", "false");
+        for (Action action : otherActions) draft.relate(monitor, action, OrderFlag.PLAIN);
+    }
+
+    private static boolean isDue(Task task, List<Action> actions) {
+        return actions.stream().anyMatch(it -> it.is(task) && it.isRequired() && it.isRunnable());
+    }
+
+    /// Returns the resource's actions on the node that must wait for the monitors.
+    private static List<Action> otherActions(PlanDraft draft, Primitive resource, Node node) {
+        return draft.actionsOf(resource).stream()
+                .filter(it ->
+                        it.node().equals(Optional.of(node))
+                                && !it.isPseudo()
+                                && !it.is(Task.CLEAR_FAILCOUNT))
+                .toList();
     }
 
     private static void plan(Planning planning, UnconfirmedFailure failure) {
         PlanDraft draft = planning.draft();
-        List<Action> otherActions =
-                draft.actionsOf(failure.resource()).stream()
-                        .filter(it ->
-                                it.node().equals(Optional.of(failure.node()))
-                                        && !it.isPseudo()
-                                        && !it.is(Task.CLEAR_FAILCOUNT))
-                        .toList();
+        List<Action> otherActions = otherActions(draft, failure.resource(), failure.node());
         Optional<Action> clearing = clearing(planning, failure);
         for (UnconfirmedFailure.Monitor wanted : failure.monitors()) {
             Action monitor =

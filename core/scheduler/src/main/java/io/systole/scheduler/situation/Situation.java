@@ -5,6 +5,7 @@ import io.systole.cib.status.DiskJob;
 import io.systole.cib.status.TicketState;
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
+import io.systole.scheduler.alarm.SuspectedCrash;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
@@ -80,6 +81,9 @@ public interface Situation {
 
     /// Returns the failed monitors of running resources that don't count as failures, or not yet.
     List<UnconfirmedFailure> unconfirmedFailures();
+
+    /// Returns the VMs that count as healthy, although their hypervisor reports them as absent.
+    List<SuspectedCrash> suspectedCrashes();
 
     /// Returns the score changes that result from the histories, in the order of reading.
     List<ScoreChange> scoreChanges();

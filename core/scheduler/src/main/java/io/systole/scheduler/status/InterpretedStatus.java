@@ -4,6 +4,7 @@ import io.systole.cib.rule.RuleContext.Changes;
 import io.systole.cib.status.DiskJob;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.TicketState;
+import io.systole.scheduler.alarm.SuspectedCrash;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.InventoryBuilder;
@@ -47,6 +48,7 @@ public final class InterpretedStatus implements Situation {
     private final List<OperationHistory> histories;
     private final List<List<OperationHistory>> historiesByResource = new ArrayList<>();
     private final Map<String, TicketState> tickets;
+    private final List<SuspectedCrash> suspectedCrashes;
 
     /// Each resource's position in a top-down walk of the resource tree.
     private final Map<Resource, Integer> positions;
@@ -58,7 +60,9 @@ public final class InterpretedStatus implements Situation {
             SituationBuilder builder,
             FailureCounts counts,
             OperationDigests digests,
-            HistoryResolver resolver) {
+            HistoryResolver resolver,
+            List<SuspectedCrash> suspectedCrashes) {
+        this.suspectedCrashes = List.copyOf(suspectedCrashes);
         this.builder = builder;
         this.inventoryBuilder = builder.inventoryBuilder;
         this.counts = counts;
@@ -93,7 +97,8 @@ public final class InterpretedStatus implements Situation {
                 new HistoryResolver(
                         builder, new MigrationEndpointFinder(inventoryBuilder.policy(), status));
         new StatusInterpreter(builder, status, counts, digests, resolver).read();
-        return new InterpretedStatus(builder, counts, digests, resolver);
+        return new InterpretedStatus(
+                builder, counts, digests, resolver, new AbsentGuests(builder, status).find());
     }
 
     private List<NodeCondition> conditions() {
@@ -186,6 +191,11 @@ public final class InterpretedStatus implements Situation {
                         !of(it.resource()).failed()
                                 && of(it.resource()).active().contains(it.node()))
                 .toList();
+    }
+
+    @Override
+    public List<SuspectedCrash> suspectedCrashes() {
+        return suspectedCrashes;
     }
 
     @Override

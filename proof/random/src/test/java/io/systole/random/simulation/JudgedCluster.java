@@ -59,6 +59,7 @@ final class JudgedCluster {
     private final CheckJudge checks;
     private final DependencyJudge dependencies;
     private final DelayJudge delays;
+    private final CrashJudge crashes;
     private final RequestJudge requests;
     private final EventPlayer player;
     private final ScriptRecorder recorder;
@@ -88,6 +89,7 @@ final class JudgedCluster {
         timeline = new TimelineJudge(cluster, layout, health, this::broken);
         dependencies = new DependencyJudge(cluster, layout, health, this::broken);
         delays = new DelayJudge(cluster, layout, health, this::broken);
+        crashes = new CrashJudge(cluster, layout, health, this::broken);
         requests = new RequestJudge(cluster, layout, health, this::broken);
         checks = new CheckJudge(cluster, this::broken);
         player = new EventPlayer(cluster, layout, health, events, checks);
@@ -179,6 +181,7 @@ final class JudgedCluster {
     /// @param next not after the next event
     private void advance(Instant next) {
         delays.passes(Duration.between(cluster.now(), next));
+        crashes.passesUntil(next);
         health.everFaulty.addAll(health.faulty);
         var dc = cluster.coordinator();
         long members = members();
@@ -259,6 +262,7 @@ final class JudgedCluster {
         recorder.reached(cluster.now());
         log(() -> "event: " + event);
         delays.before(event);
+        crashes.before(event);
         try {
             perform(event);
         } finally {
@@ -336,6 +340,7 @@ final class JudgedCluster {
         dependencies.update();
         dependencies.called(call);
         delays.called(call);
+        crashes.called(call);
         if (call.is(Task.START)) health.unawaited.remove(resource);
         if (call.is(Task.MIGRATE_TO)) checkTarget(resource, host, call.partner().orElseThrow());
         Optional<Fault> chosen = faults.of(call, host);

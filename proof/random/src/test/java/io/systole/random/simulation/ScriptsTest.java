@@ -36,6 +36,8 @@ class ScriptsTest {
                     """
                     RESTART_AFTER_BOOT          | dependant-restarts-after-a-lost-migration | db has booted anew, but its dependant app has not
                     RECOVER_BEFORE_MIGRATING    | recovery-comes-before-a-requested-migration | s longer than in an idle cluster
+                    CHECK_ABSENT_GUESTS         | crash-is-noticed-at-once | the crash of db waits for its monitor
+                    CHECK_ABSENT_GUESTS         | reported-crash-aborts-a-migration | s longer than in an idle cluster
                     TRY_TARGETS_IN_TURN         | drain-tries-each-target | web could leave its drained host, but stays
                     AWAIT_SERVICE_IN_BACKGROUND | recovery-does-not-wait-for-a-service | the start of db blocks the cluster
                     """)

@@ -1,0 +1,73 @@
+package io.systole.random.simulation;
+
+import io.systole.simulated.AgentCall;
+import io.systole.simulated.SimulatedCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// A crashed guest is noticed within seconds if the hosts report their facts.
+///
+/// It judges the crash of a healthy, monitored VM in an idle cluster, until the next event. [DelayJudge] has those during
+/// migrations.
+final class CrashJudge {
+    /// From the host's report until the VM's agent is called.
+    private static final Duration ALLOWANCE = Duration.ofSeconds(3);
+
+    private record Crash(String vm, Instant deadline) {}
+
+    private final SimulatedCluster cluster;
+    private final Layout layout;
+    private final Health health;
+    private final Consumer<String> broken;
+
+    /// Empty while the hosts report nothing.
+    private Optional<Duration> reportDelay = Optional.empty();
+
+    private Optional<Crash> unnoticed = Optional.empty();
+
+    CrashJudge(SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
+        this.cluster = cluster;
+        this.layout = layout;
+        this.health = health;
+        this.broken = broken;
+    }
+
+    /// To be called before the event takes effect.
+    void before(Event event) {
+        if (event.kind() == Event.Kind.WAIT || event.kind() == Event.Kind.SETTLE) return;
+        unnoticed = Optional.empty();
+        if (event.kind() == Event.Kind.REPORT_FACTS)
+            reportDelay = Optional.of(Duration.ofMillis(Long.parseLong(event.text(0))));
+        if (event.kind() == Event.Kind.CRASH && isPromised(event.text(0)))
+            unnoticed =
+                    reportDelay.map(
+                            it -> new Crash(event.text(0), cluster.now().plus(it).plus(ALLOWANCE)));
+    }
+
+    private boolean isPromised(String vm) {
+        return cluster.isIdle()
+                && layout.machines().contains(vm)
+                && cluster.running().hosts(vm).size() == 1
+                && cluster.host(cluster.running().hosts(vm).getFirst()).watches(vm)
+                && !health.everFailed.contains(vm)
+                && !health.faulty.contains(vm)
+                && !health.hasStaleFacts
+                && !health.hasUnmanaged
+                && health.unclean.isEmpty()
+                && !layout.blocksOnFailure();
+    }
+
+    void called(AgentCall call) {
+        unnoticed = unnoticed.filter(it -> !it.vm().equals(call.resource()));
+    }
+
+    /// To be called before time passes in which nothing changes.
+    void passesUntil(Instant next) {
+        unnoticed
+                .filter(it -> next.isAfter(it.deadline()))
+                .ifPresent(it ->
+                        broken.accept("the crash of %s waits for its monitor".formatted(it.vm())));
+    }
+}
