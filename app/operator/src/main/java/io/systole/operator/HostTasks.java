@@ -110,7 +110,7 @@ record HostTasks(
                         host, tools, HELPER, this::snapshot, tasks.task("facts", recovery), log);
         repeat(
                 "facts",
-                Pause.of(FactReporter.PAUSE),
+                reporter::pause,
                 "This host's domains are not reported",
                 recovery,
                 reporter::update);
@@ -139,10 +139,11 @@ record HostTasks(
         return follower;
     }
 
-    /// Compares the running guests with their definitions, and passes the findings on, because disk jobs are host facts.
+    /// Compares the running guests with their definitions, and passes the findings on, because disk jobs and crashes
+    /// are host facts.
     private static void inspectGuests(GuestFollower follower, FactReporter facts) {
         follower.update();
-        facts.inspected(follower.findings(), follower.inspectedAt());
+        facts.inspected(follower.guests(), follower.findings(), follower.inspectedAt());
     }
 
     private CopyRepairer repairCopies() {

@@ -9,6 +9,10 @@ public enum GuestCapability {
     ABORT(
             "a migration can be aborted",
             "A migration can't be cancelled, and recoveries wait for it."),
+    /// The root helper can list the hypervisor's domains, so a host can report that one is absent.
+    NOTICED_CRASH(
+            "a crashed guest is noticed at once",
+            "A crashed guest is noticed only by its next monitor."),
     PROGRESS("a migration shows its progress", "A migration shows no progress."),
     /// QEMU throttles the guest, accepts a longer final pause, and estimates the end of the whole migration.
     CONVERGENCE(

@@ -9,6 +9,7 @@ import static io.systole.model.GuestCapability.FOLLOWED_DISKS;
 import static io.systole.model.GuestCapability.GUEST_AGENT;
 import static io.systole.model.GuestCapability.KEPT_STATE;
 import static io.systole.model.GuestCapability.LOAD;
+import static io.systole.model.GuestCapability.NOTICED_CRASH;
 import static io.systole.model.GuestCapability.PROGRESS;
 import static io.systole.model.GuestCapability.REMOVED_LEFTOVERS;
 import static io.systole.model.GuestCapability.TIMEOUT;
@@ -36,7 +37,14 @@ public enum GuestKind {
             "Xen by xl",
             "Xen",
             new GuestTool.Xl(),
-            List.of(TIMEOUT, ABORT, PROGRESS, REMOVED_LEFTOVERS, CHANGED_DEVICES, LOAD),
+            List.of(
+                    TIMEOUT,
+                    ABORT,
+                    NOTICED_CRASH,
+                    PROGRESS,
+                    REMOVED_LEFTOVERS,
+                    CHANGED_DEVICES,
+                    LOAD),
             List.of(CONVERGENCE, KEPT_STATE)) {
         @Override
         public Optional<String> domain(
@@ -50,7 +58,13 @@ public enum GuestKind {
             "Xen by libvirt",
             "VirtualDomain",
             new GuestTool.Virsh("virsh -c xen:///system"),
-            List.of(CHANGED_DEVICES, FOLLOWED_DISKS, ADOPTED_DEVICES, CHECKED_ARRIVAL, LOAD),
+            List.of(
+                    NOTICED_CRASH,
+                    CHANGED_DEVICES,
+                    FOLLOWED_DISKS,
+                    ADOPTED_DEVICES,
+                    CHECKED_ARRIVAL,
+                    LOAD),
             List.of(CONVERGENCE, KEPT_STATE)),
     /// Any other URI of libvirt: another driver, a user's session, or another host.
     OTHER(

@@ -75,6 +75,7 @@ public final class GuestFollower {
     private boolean hasAnswered;
 
     private volatile List<PrecheckResult> findings = List.of();
+    private volatile List<String> guests = List.of();
     private volatile Instant inspectedAt = Instant.EPOCH;
 
     /// @param areCopiesEqual whether all hosts report the same definition of a VM
@@ -99,6 +100,11 @@ public final class GuestFollower {
     /// Returns the findings of the last poll.
     public List<PrecheckResult> findings() {
         return findings;
+    }
+
+    /// Returns the VMs whose guests the last poll has found running here.
+    public List<String> guests() {
+        return guests;
     }
 
     /// Returns when the root helper has last answered.
@@ -145,6 +151,7 @@ public final class GuestFollower {
         inspectedAt = clock.instant();
         if (isCibUnchanged && answer.equals(lastAnswer)) return;
         List<GuestReport> reports = answer.reports();
+        guests = reports.stream().map(GuestReport::vm).toList();
         var found = new ArrayList<>(answer.findings());
         var verdicts = new LinkedHashMap<String, GuestTracker.Verdict>();
         var errors = new ArrayList<String>();

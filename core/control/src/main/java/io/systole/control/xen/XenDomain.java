@@ -26,6 +26,11 @@ public record XenDomain(String name, int id, State state, boolean isSent) {
         return name.replaceFirst("(" + INCOMING + "|" + MIGRATED_AWAY + ")$", "");
     }
 
+    /// Returns the name that a guest's domain has on the source, once it is handed over to the target.
+    public static String migratedAway(String guest) {
+        return guest + MIGRATED_AWAY;
+    }
+
     boolean isIncoming() {
         return name.endsWith(INCOMING);
     }

@@ -46,7 +46,8 @@ public interface GuestDriver {
 
     GuestKind kind();
 
-    /// Lists all domains, also those that are not the cluster's.
+    /// Lists all domains, also those that are not the cluster's. Xen destroys the domain of a guest that reboots, and creates a new
+    /// one. In between the guest is listed as `ENDED`, so only a guest that is gone for good is missing from the list.
     ///
     /// @param resources the cluster's VMs, by domain name
     List<ListedDomain> list(Map<String, String> resources) throws IOException;

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +39,15 @@ record HostSystem(Programs programs, Path root) {
             return line.find()
                     ? OptionalLong.of(Long.parseLong(line.group(1)))
                     : OptionalLong.empty();
+        }
+
+        /// Returns the file to which its standard output goes. Empty if the process has ended.
+        Optional<Path> output() {
+            try {
+                return Optional.of(Files.readSymbolicLink(directory.resolve("fd/1")));
+            } catch (IOException ended) {
+                return Optional.empty();
+            }
         }
 
         boolean hasInEnvironment(String... settings) {

@@ -9,6 +9,7 @@ import io.systole.host.driver.LibvirtGuests.RunningDomain;
 import io.systole.host.files.FileErrors;
 import io.systole.host.files.LibvirtRunDirectory;
 import io.systole.host.protocol.ListedDomain;
+import io.systole.host.protocol.ListedDomain.Migration;
 import io.systole.model.GuestKind;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.Programs;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The [GuestDriver] for what all of libvirt's hypervisors have in common. By itself it serves [GuestKind#OTHER].
 sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirtDriver {
@@ -82,31 +84,54 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
         return host.run("virsh " + arguments[0], LIMIT, command);
     }
 
-    /// Lists the paused domains first, then all. In the other order, a paused domain that ends in between would seem to run.
+    /// Returns whether a guest that reboots is shut off for a moment. QEMU resets it within the same process.
+    boolean shutsOffToReboot() {
+        return false;
+    }
+
+    /// Returns the domain's part in a migration.
+    Migration migration(String domain) {
+        return Migration.UNKNOWN;
+    }
+
+    /// Lists the paused domains first, then the active ones, then all. In another order, a paused domain that ends in between
+    /// would seem to run, and one that starts would be missed.
     @Override
     public List<ListedDomain> list(Map<String, String> resources) throws IOException {
         if (!mayHaveGuests()) return List.of();
-        String lists = "list --name --state-paused; echo %s; list --name".formatted(SEPARATOR);
-        Programs.Result answer =
-                host.attempt(LIMIT, List.of("virsh", "--readonly", "--connect", uri, lists));
-        List<String> lines = answer.output().lines().toList();
-        int separatorIndex = lines.indexOf(SEPARATOR);
-        if (answer.exitCode() != 0 || separatorIndex < 0 || answer.errors().contains("error:"))
-            throw new IOException(
-                    "virsh: " + answer.errors().lines().findFirst().orElse("no list"));
-        return lines.stream()
-                .skip(separatorIndex + 1)
-                .filter(it -> !it.isEmpty())
+        var commands = new ArrayList<>(List.of("list --name --state-paused", "list --name"));
+        if (shutsOffToReboot()) commands.add("list --name --all");
+        List<List<String>> lists = lists(commands);
+        var states = new LinkedHashMap<String, State>();
+        for (String name : lists.get(1))
+            states.put(name, lists.getFirst().contains(name) ? State.PAUSED : State.RUNNING);
+        for (String name : lists.getLast()) states.putIfAbsent(name, State.ENDED);
+        return states.entrySet().stream()
                 .map(it ->
                         new ListedDomain(
-                                it,
-                                lines.subList(0, separatorIndex).contains(it)
-                                        ? State.PAUSED
-                                        : State.RUNNING,
-                                Optional.ofNullable(resources.get(it)),
+                                it.getKey(),
+                                it.getValue(),
+                                Optional.ofNullable(resources.get(it.getKey())),
                                 /* id= */ OptionalInt.empty(),
-                                /* isSent= */ false))
+                                migration(it.getKey())))
                 .toList();
+    }
+
+    /// Runs the commands in one call of `virsh`, and returns the names that each has listed.
+    private List<List<String>> lists(List<String> commands) throws IOException {
+        String line = String.join("; echo %s; ".formatted(SEPARATOR), commands);
+        Programs.Result answer =
+                host.attempt(LIMIT, List.of("virsh", "--readonly", "--connect", uri, line));
+        List<List<String>> lists =
+                Stream.of(answer.output().split("(?m)^" + SEPARATOR + "$", -1))
+                        .map(list -> list.lines().filter(it -> !it.isEmpty()).toList())
+                        .toList();
+        if (answer.exitCode() != 0
+                || lists.size() != commands.size()
+                || answer.errors().contains("error:"))
+            throw new IOException(
+                    "virsh: " + answer.errors().lines().findFirst().orElse("no list"));
+        return lists;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.systole.control.migration.Hypervisor.Job;
 import io.systole.control.report.MigrationProgress;
 import io.systole.host.driver.HostSystem.RootProcess;
 import io.systole.host.protocol.HypervisorLoad;
+import io.systole.host.protocol.ListedDomain.Migration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,10 +28,16 @@ final class QemuDriver extends LibvirtDriver {
             Pattern.compile("\\(error: (failed to get domain|.*domain is not running)");
     private static final Pattern MIGRATING_VIRSH = Pattern.compile("^(\\S*/)?virsh .*\\bmigrate ");
 
-    private final DiskJobs diskJobs = new DiskJobs();
+    private final QemuStatusFiles statusFiles;
 
     QemuDriver(HostSystem host, String uri, LibvirtGuests guests) {
         super(host, uri, guests);
+        this.statusFiles = new QemuStatusFiles(host.root());
+    }
+
+    @Override
+    Migration migration(String domain) {
+        return statusFiles.migration(domain);
     }
 
     @Override
@@ -196,6 +203,6 @@ final class QemuDriver extends LibvirtDriver {
 
     @Override
     public Optional<DiskJob> diskJob(String domain) throws IOException {
-        return diskJobs.of(host.root(), domain);
+        return statusFiles.diskJob(domain);
     }
 }

@@ -13,6 +13,11 @@ final class XenLibvirtDriver extends LibvirtDriver {
     }
 
     @Override
+    boolean shutsOffToReboot() {
+        return true;
+    }
+
+    @Override
     public HypervisorLoad load(Map<String, String> resources) throws IOException {
         return new Xl(host).load(resources);
     }

@@ -1,6 +1,7 @@
 package io.systole.host.driver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toSet;
 
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.XenDiskComparison;
@@ -11,6 +12,7 @@ import io.systole.control.xen.XenDomain.State;
 import io.systole.host.files.FileErrors;
 import io.systole.host.protocol.HypervisorLoad;
 import io.systole.host.protocol.ListedDomain;
+import io.systole.host.protocol.ListedDomain.Migration;
 import io.systole.model.GuestKind;
 import io.systole.model.NodeName;
 import java.io.IOException;
@@ -20,7 +22,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ final class XlDriver implements GuestDriver {
 
     private Map<String, List<String>> disks = Map.of();
     private Set<String> disksAskedFor = Set.of();
+    private Set<String> recordsWhenAsked = Set.of();
     private Instant disksAskedAt = Instant.EPOCH;
 
     XlDriver(HostSystem host, LocalDefinitions definitions, InstantSource clock) {
@@ -59,27 +61,46 @@ final class XlDriver implements GuestDriver {
 
     @Override
     public List<ListedDomain> list(Map<String, String> resources) throws IOException {
-        // A domain is "sent" while an `xl` process migrates or saves it; the process has its name
-        // or id as an argument. The processes are read before and after the list, so that one
-        // which ends or begins meanwhile is seen too.
-        var senderArguments = new HashSet<>(migrations.sentWords());
+        // The processes are read before and after the list, so that a sender which ends or begins
+        // meanwhile is seen too.
+        XlProcesses before = XlProcesses.of(host);
         List<Xl.Row> rows = xl.list();
-        senderArguments.addAll(migrations.sentWords());
+        XlProcesses after = XlProcesses.of(host);
+        Set<String> senderArguments =
+                Stream.concat(before.senderArguments(), after.senderArguments()).collect(toSet());
         // The id 0 is Domain-0, the host itself.
-        return rows.stream()
-                .filter(it -> it.id() != 0)
-                .map(it ->
-                        new ListedDomain(
-                                it.name(),
-                                it.state(),
-                                Optional.ofNullable(resources.get(XenDomain.guest(it.name()))),
-                                OptionalInt.of(it.id()),
-                                /* isSent= */ Stream.of(
-                                                Integer.toString(it.id()),
-                                                it.name(),
-                                                XenDomain.guest(it.name()))
-                                        .anyMatch(senderArguments::contains)))
-                .toList();
+        Stream<ListedDomain> existing =
+                rows.stream()
+                        .filter(it -> it.id() != 0)
+                        .map(it -> listed(it, resources, senderArguments));
+        Set<String> guests = rows.stream().map(it -> XenDomain.guest(it.name())).collect(toSet());
+        Stream<ListedDomain> rebooting =
+                after.watchedGuests()
+                        .filter(it -> !guests.contains(it))
+                        .distinct()
+                        .map(it ->
+                                new ListedDomain(
+                                        it,
+                                        State.ENDED,
+                                        Optional.ofNullable(resources.get(it)),
+                                        /* id= */ OptionalInt.empty(),
+                                        Migration.NONE));
+        return Stream.concat(existing, rebooting).toList();
+    }
+
+    /// A domain is "sent" while an `xl` process migrates or saves it; the process has its name or id as an argument.
+    private static ListedDomain listed(
+            Xl.Row row, Map<String, String> resources, Set<String> senderArguments) {
+        String guest = XenDomain.guest(row.name());
+        boolean isSent =
+                Stream.of(Integer.toString(row.id()), row.name(), guest)
+                        .anyMatch(senderArguments::contains);
+        return new ListedDomain(
+                row.name(),
+                row.state(),
+                Optional.ofNullable(resources.get(guest)),
+                OptionalInt.of(row.id()),
+                isSent ? Migration.OUTGOING : Migration.NONE);
     }
 
     /// Destroys a domain that `xl migrate` has left behind, which is named `GUEST--incoming` or `GUEST--migratedaway`. The
@@ -97,16 +118,19 @@ final class XlDriver implements GuestDriver {
         xl.destroy(id);
     }
 
-    /// Compares the running guests' disks, and nothing else, with their definitions. The disks are read again for a new
-    /// domain, or when they are too old. A paused guest is not reported here, because a migration may have paused it.
+    /// Compares the running guests' disks, and nothing else, with their definitions. The disks are read again when a domain
+    /// has begun or ended, or when they are too old. A paused guest is not reported here, because a migration may have paused it.
     /// `XenDomainMonitor` reports paused domains, and looks for leftovers among them.
     @Override
     public synchronized Inspection inspect(Map<String, Definition> defined) throws IOException {
         Instant now = clock.instant();
+        Set<String> records = domainRecords();
         if (!disksAskedFor.containsAll(defined.keySet())
+                || !records.equals(recordsWhenAsked)
                 || Duration.between(disksAskedAt, now).abs().compareTo(DISKS_MAX_AGE) >= 0) {
             disks = readDisks();
             disksAskedAt = now;
+            recordsWhenAsked = records;
         }
         disksAskedFor = Set.copyOf(defined.keySet());
         var guests = new LinkedHashMap<String, InspectedGuest>();
@@ -122,6 +146,15 @@ final class XlDriver implements GuestDriver {
                                 /* xml= */ Optional.empty()));
         });
         return new Inspection(guests, Map.of());
+    }
+
+    /// Returns the names of the files that Xen's library keeps for each domain, from its creation until it is destroyed. They show
+    /// that the domains have changed, without the cost of a process.
+    private Set<String> domainRecords() throws IOException {
+        return FileErrors.list(host.root().resolve("var/lib/xen")).stream()
+                .map(it -> String.valueOf(it.getFileName()))
+                .filter(it -> it.startsWith("userdata-d."))
+                .collect(toSet());
     }
 
     private Map<String, List<String>> readDisks() throws IOException {

@@ -20,8 +20,6 @@ import java.util.regex.Pattern;
 /// the *sender* `xl migrate`, and its child, the *transport*, which is an ssh to the target. Thread-safe.
 final class XlMigrations {
     private static final Pattern SENDER = Pattern.compile("(^|[ /])xl( -\\S+)* migrate ");
-    private static final Pattern SENDER_OR_SAVER =
-            Pattern.compile("(^|[ /])xl( -\\S+)* (migrate|save|remus) ");
     private static final Pattern TRANSPORT = Pattern.compile(" migrate-receive");
 
     /// Matches the processes whose written bytes show the progress: the transport, and Xen's helper (`--save-domain`) that
@@ -51,13 +49,6 @@ final class XlMigrations {
     XlMigrations(HostSystem host, InstantSource clock) {
         this.host = host;
         this.clock = clock;
-    }
-
-    /// Returns the arguments of all `xl` processes that send or save a domain. Its name or id is among them.
-    List<String> sentWords() throws IOException {
-        return host.processes(SENDER_OR_SAVER).stream()
-                .flatMap(it -> it.arguments().stream())
-                .toList();
     }
 
     /// Estimates the progress from the bytes that have been sent, and the guest's memory. Xen copies all memory once, and

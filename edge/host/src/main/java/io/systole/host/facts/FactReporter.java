@@ -2,8 +2,10 @@ package io.systole.host.facts;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.HostFact;
+import io.systole.cib.status.HostFact.DomainState;
 import io.systole.control.edit.CibValues;
 import io.systole.control.facts.DefectFinder;
+import io.systole.control.facts.DomainStateFinder;
 import io.systole.control.facts.GuestName;
 import io.systole.control.facts.JobFinder;
 import io.systole.control.facts.PublishedFacts;
@@ -11,7 +13,6 @@ import io.systole.control.facts.RescanTriggers;
 import io.systole.control.facts.StrayFinder;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.PrecheckResult;
-import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
 import io.systole.host.protocol.ConfigurationToken;
@@ -25,24 +26,25 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// A task of `systoled` that publishes [HostFact]s for the scheduler: the VMs that this host can't run (*defects*), its
-/// stray guests, and its backups and block jobs.
+/// stray guests, the domains that are absent or in doubt, and its backups and block jobs.
 ///
 /// The facts have three sources. [#update] lists the domains. `PrecheckRunner` checks the VMs' files on another thread, and
 /// calls [#checked]. The task that inspects the running guests calls [#inspected]. The sources are separate because a hung
 /// mount must not block the listing of domains: the report of a stray guest expires unless a listing renews it.
 public final class FactReporter {
-    /// The pause between two calls of [#update].
-    public static final Duration PAUSE = Duration.ofMillis(500);
+    /// The longest pause between two calls of [#update].
+    private static final Duration PAUSE = Duration.ofMillis(500);
 
     private final NodeName host;
     private final RootHelper helper;
@@ -53,9 +55,10 @@ public final class FactReporter {
     private final FactAttribute attribute;
     private final Supplier<Snapshot> cluster;
     private final TaskStatus status;
-    private final Consumer<String> log;
+    private final FactLog log;
     private final DefectFinder defects;
     private final StrayFinder strays;
+    private final DomainStateFinder states;
     private final JobFinder jobs = new JobFinder();
 
     /// When the files are checked and the domains are listed next. A schedule polls once after a `request`. After an `alert`
@@ -68,13 +71,18 @@ public final class FactReporter {
     /// The events in `lastCib` that call for a poll. See [#noticeTriggers].
     private Set<String> triggers = Set.of();
 
-    /// The names of the running and paused domains, by the last poll.
-    private Set<String> domains = Set.of();
+    private DomainListing listing = DomainListing.EMPTY;
 
-    private List<HostFact> logged = List.of();
+    /// The VMs that the last inspection has found running.
+    private List<String> guests = List.of();
+
+    /// Has a permit when the pause is to end early.
+    private final Semaphore wakeUp = new Semaphore(0);
+
     private boolean hasCheckedFiles;
     private boolean publishesDefects;
     private boolean publishesJobs;
+    private boolean publishesStates;
     private Optional<String> listFailure = Optional.empty();
 
     public FactReporter(
@@ -89,9 +97,10 @@ public final class FactReporter {
         this.attribute = new FactAttribute(tools);
         this.cluster = cluster;
         this.status = status;
-        this.log = log;
+        this.log = new FactLog(host, log);
         this.defects = new DefectFinder(host);
         this.strays = new StrayFinder(host);
+        this.states = new DomainStateFinder(host);
         // Keep the reports of the daemon's former run until the first poll, so that there is no
         // gap.
         strays.takeOver(cluster.get().document());
@@ -117,7 +126,7 @@ public final class FactReporter {
             Map<NodeName, List<PrecheckResult>> results) {
         Snapshot now = cluster.get();
         var formerNames = defects.names();
-        defects.update(vms, results, domains);
+        defects.update(vms, results, listing.existing().keySet());
         fileSchedule.polled(before.now(), now.now());
         if (!defects.defects().isEmpty()) fileSchedule.alert(now.now());
         if (!formerNames.equals(defects.names())) domainSchedule.alert(now.now());
@@ -130,6 +139,11 @@ public final class FactReporter {
 
     // ---- Domains.
 
+    /// Waits until the next call of [#update] is due.
+    public void pause() throws InterruptedException {
+        if (wakeUp.tryAcquire(PAUSE.toMillis(), TimeUnit.MILLISECONDS)) wakeUp.drainPermits();
+    }
+
     /// Lists the domains if a poll is due. Call this periodically while the CIB is up to date.
     public void update() {
         Snapshot before = cluster.get();
@@ -137,22 +151,16 @@ public final class FactReporter {
         if (names.isEmpty()) return;
         try {
             pollSucceeded(
-                    before, names.get(), names.get().isEmpty() ? Map.of() : listDomains(before));
+                    before,
+                    names.get(),
+                    names.get().isEmpty() ? DomainListing.EMPTY : listDomains(before));
         } catch (IOException failure) {
             pollFailed(before, String.valueOf(failure.getMessage()));
         }
     }
 
-    /// Returns the states by domain name.
-    private Map<String, StrayFinder.State> listDomains(Snapshot now) throws IOException {
-        var states = new HashMap<String, StrayFinder.State>();
-        for (ListedDomain it : ListedDomain.all(helper, token.of(now.document())))
-            switch (it.state()) {
-                case RUNNING -> states.put(it.name(), StrayFinder.State.RUNNING);
-                case PAUSED, SUSPENDED -> states.put(it.name(), StrayFinder.State.PAUSED);
-                case ENDED -> {}
-            }
-        return states;
+    private DomainListing listDomains(Snapshot now) throws IOException {
+        return new DomainListing(ListedDomain.all(helper, token.of(now.document())));
     }
 
     /// Takes the turn of a poll of the domains if one is due, and returns the domain name of each VM. These names are known
@@ -170,23 +178,29 @@ public final class FactReporter {
         Set<String> present = RescanTriggers.in(lastCib, host);
         if (!triggers.containsAll(present)) {
             fileSchedule.request();
-            domainSchedule.request();
+            domainSchedule.expectChanges(now.now());
             // The resource agent on this host would miss some guest, because it looks for another
             // domain name or for none. That guest may be migrating here now, so poll often.
             if (defects.names().values().stream().anyMatch(GuestName::isHidden))
                 domainSchedule.alert(now.now());
         }
         triggers = present;
+        // Each new operation of a VM outdates the report of its domain, or may call for one.
+        if (!states.reports().isEmpty() || domainSchedule.expectsChanges(now.now()))
+            domainSchedule.request();
     }
 
     /// Takes the result of a poll of the domains, and publishes the facts.
     private synchronized void pollSucceeded(
-            Snapshot before, Map<Guest, GuestName> names, Map<String, StrayFinder.State> found) {
+            Snapshot before, Map<Guest, GuestName> names, DomainListing found) {
         Snapshot now = cluster.get();
         var byVm = new LinkedHashMap<String, GuestName>();
         names.forEach((guest, name) -> byVm.put(guest.resource(), name));
-        strays.update(now, byVm, found);
-        domains = found.keySet();
+        strays.update(now, byVm, found.existing());
+        states.update(before.document(), now.document(), found.states(names));
+        publishesStates = !states.reports().isEmpty() && now.policy() == Policy.CONTINUITY;
+        if (found.hasEndedSince(listing)) domainSchedule.alert(now.now());
+        listing = found;
         listFailure = Optional.empty();
         finishPoll(before, now);
     }
@@ -195,6 +209,7 @@ public final class FactReporter {
     /// second on, the failure is reported, and the reports of stray guests are withdrawn.
     private synchronized void pollFailed(Snapshot before, String cause) {
         Snapshot now = cluster.get();
+        states.forget();
         if (listFailure.isEmpty()) domainSchedule.alert(now.now());
         else {
             strays.forget();
@@ -209,17 +224,28 @@ public final class FactReporter {
 
     private void finishPoll(Snapshot before, Snapshot now) {
         domainSchedule.polled(before.now(), now.now());
-        if (strays.awaitsConfirmation() || !strays.reports().isEmpty())
+        // An absent guest needs no frequent polls, because the inspection shows its return.
+        if (strays.awaitsConfirmation()
+                || !strays.reports().isEmpty()
+                || states.reports().stream().anyMatch(it -> it.state() != DomainState.ABSENT))
             domainSchedule.alert(now.now());
         publish(now);
     }
 
-    // ---- Backups and block jobs.
+    // ---- Running guests.
 
-    /// Takes the findings about the running guests, and publishes the facts if a job has begun or ended.
+    /// Takes the result of an inspection, and publishes the facts if a job has begun or ended. If a guest has come or gone, the
+    /// domains are listed at once: the inspection also misses a guest that is migrating or can't be read.
     ///
-    /// @param at when the guests were inspected
-    public synchronized void inspected(List<PrecheckResult> findings, Instant at) {
+    /// @param running the VMs whose guests were found
+    /// @param at      when the guests were inspected
+    public synchronized void inspected(
+            List<String> running, List<PrecheckResult> findings, Instant at) {
+        if (!running.equals(guests)) {
+            guests = running;
+            domainSchedule.expectChanges(at);
+            wakeUp.release();
+        }
         if (!jobs.update(findings, at)) return;
         Snapshot now = cluster.get();
         // Under the policy `pacemaker`, publishing jobs would only abort transitions.
@@ -232,11 +258,12 @@ public final class FactReporter {
 
     private void publish(Snapshot now) {
         var facts = new ArrayList<HostFact>(strays.reports());
+        if (publishesStates) facts.addAll(states.reports());
         if (publishesJobs) facts.addAll(jobs.facts());
         if (publishesDefects) facts.addAll(defects.defects());
         try {
             attribute.update(facts, PublishedFacts.of(now.document(), host), now.now());
-            logChanges(facts.stream().filter(it -> !(it instanceof HostFact.Busy)).toList());
+            log.update(facts);
             if (listFailure.isEmpty()) status.succeeded();
         } catch (ToolException failure) {
             status.failed(
@@ -244,40 +271,5 @@ public final class FactReporter {
                             .formatted(failure.getMessage()),
                     "Check `systemctl status pacemaker`.");
         }
-    }
-
-    /// Logs a line for each new stray guest, but only one for all new defects: a new host may lack a thousand definitions.
-    private void logChanges(List<HostFact> facts) {
-        if (facts.equals(logged)) return;
-        var known = Set.copyOf(logged);
-        var problems = new ArrayList<MigrationProblem>();
-        for (HostFact fact : facts)
-            switch (fact) {
-                case HostFact.Unfit it -> {
-                    if (!known.contains(it)) problems.add(MigrationProblem.of(host, it));
-                }
-                case HostFact.Busy _, HostFact.Domain _ -> {}
-                case HostFact.Running it -> {
-                    if (logged.stream()
-                            .noneMatch(old ->
-                                    old instanceof HostFact.Running
-                                            && old.resource().equals(it.resource())))
-                        log.accept(
-                                "%s runs here, and the cluster is told not to start it elsewhere. `systole status` has the next step."
-                                        .formatted(it.resource()));
-                }
-            }
-        if (!problems.isEmpty())
-            log.accept(
-                    problems.getFirst().sentence()
-                            + " "
-                            + problems.getFirst().advice()
-                            + (problems.size() > 1
-                                    ? " `systole doctor` shows %d more."
-                                            .formatted(problems.size() - 1)
-                                    : ""));
-        if (facts.isEmpty())
-            log.accept("This host no longer reports a missing file or a stray guest.");
-        logged = facts;
     }
 }

@@ -14,6 +14,7 @@ final class PollSchedule {
 
     private final Duration alertInterval;
     private Instant alertedAt = Instant.EPOCH;
+    private Instant eventAt = Instant.EPOCH;
     private Instant lastPollEnd = Instant.EPOCH;
     private boolean isRequested;
     private Duration lastPollDuration = Duration.ZERO;
@@ -27,6 +28,21 @@ final class PollSchedule {
         isRequested = true;
     }
 
+    /// Requests a poll after an event that others may follow.
+    void expectChanges(Instant now) {
+        eventAt = now;
+        request();
+    }
+
+    /// Whether [#expectChanges] was called in the last 20 s.
+    boolean expectsChanges(Instant now) {
+        return isRecent(eventAt, now);
+    }
+
+    private static boolean isRecent(Instant event, Instant now) {
+        return Duration.between(event, now).abs().compareTo(ALERT_DURATION) < 0;
+    }
+
     /// Makes polls frequent for a while, because a change is likely.
     void alert(Instant now) {
         alertedAt = now;
@@ -36,7 +52,7 @@ final class PollSchedule {
     boolean takeTurn(Instant now) {
         // The clock may have been set back.
         Duration since = Duration.between(lastPollEnd, now).abs();
-        boolean isAlert = Duration.between(alertedAt, now).abs().compareTo(ALERT_DURATION) < 0;
+        boolean isAlert = isRecent(alertedAt, now);
         boolean isWanted = isRequested || (isAlert && since.compareTo(alertInterval) >= 0);
         boolean isDue =
                 since.compareTo(IDLE_INTERVAL) >= 0

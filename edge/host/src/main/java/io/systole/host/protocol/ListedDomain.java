@@ -10,10 +10,20 @@ import java.util.OptionalInt;
 /// A domain that exists on this host, as the root helper lists it.
 ///
 /// @param resource the VM to which it belongs; empty if it is not the cluster's
-/// @param id       the id by which `xl` knows it; empty under libvirt
-/// @param isSent   whether an `xl` of this host is migrating or saving it
+/// @param id       the id by which `xl` knows it; empty under libvirt, and during a reboot
 public record ListedDomain(
-        String name, State state, Optional<String> resource, OptionalInt id, boolean isSent) {
+        String name, State state, Optional<String> resource, OptionalInt id, Migration migration) {
+
+    /// The part that a domain has in a migration.
+    public enum Migration {
+        NONE,
+        /// This host is sending the guest. Under `xl` it may also be saving it.
+        OUTGOING,
+        /// libvirt has paused the domain for a migration that this host is not sending.
+        INCOMPLETE,
+        /// The hypervisor does not show that.
+        UNKNOWN
+    }
 
     /// Asks the helper for all domains.
     public static List<ListedDomain> all(RootHelper helper, String token) throws IOException {
@@ -24,6 +34,7 @@ public record ListedDomain(
 
     /// Returns empty unless `xl` manages the domain.
     public Optional<XenDomain> asXenDomain() {
+        boolean isSent = migration == Migration.OUTGOING;
         return id.stream().mapToObj(it -> new XenDomain(name, it, state, isSent)).findFirst();
     }
 
@@ -34,7 +45,7 @@ public record ListedDomain(
                 state.name(),
                 resource.orElse(""),
                 id.isPresent() ? Integer.toString(id.getAsInt()) : "",
-                Boolean.toString(isSent),
+                migration.name(),
                 name);
     }
 
@@ -47,6 +58,6 @@ public record ListedDomain(
                 words[2].isEmpty()
                         ? OptionalInt.empty()
                         : OptionalInt.of(Integer.parseInt(words[2])),
-                Boolean.parseBoolean(words[3]));
+                Migration.valueOf(words[3]));
     }
 }

@@ -9,6 +9,8 @@ import io.systole.host.files.MountGuard;
 import io.systole.model.GuestKind;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +21,7 @@ import java.util.Map;
 /// Stands in for `virsh` and `xl` on a host that runs the guest `www`, and refuses what the real ones refuse.
 final class FakeHypervisor implements Programs {
     static final int TRANSPORT = 71;
+    private static final String RECORD = "var/lib/xen/userdata-d.3.4cdc2d33.libxl-json";
     private static final long MIB = 1 << 20;
 
     final GuestKind kind;
@@ -39,6 +42,8 @@ final class FakeHypervisor implements Programs {
     String members = "";
     List<String> disks = List.of("/vms/www.img");
     boolean isMigrating;
+    private boolean hasDomain = true;
+    private boolean isRebooting;
     private Instant now = Instant.EPOCH;
     private long sent;
     private final Hypervisor.Guest guest;
@@ -55,6 +60,7 @@ final class FakeHypervisor implements Programs {
                                     "name = 'www'\nmemory = 2048\ndisk = [ '/vms/www.img,raw,xvda,rw' ]\n")
                             .toString();
             guest = new Hypervisor.Guest("web", Map.of("xmfile", file));
+            host.file(RECORD, "{}");
         } else {
             String file = host.file("web.xml", xml()).toString();
             guest =
@@ -99,6 +105,29 @@ final class FakeHypervisor implements Programs {
         host.file("proc/%d/io".formatted(TRANSPORT), "rchar: %1$d\nwchar: %1$d\n".formatted(sent));
     }
 
+    /// Lets the guest reboot, up to the moment at which Xen has destroyed its domain. QEMU keeps its domain.
+    void beginReboot() throws IOException {
+        if (kind == GuestKind.QEMU) return;
+        destroyDomain();
+        isRebooting = true;
+        if (kind != GuestKind.XL) return;
+        host.process(80, 1, 0, "/usr/lib/xen-4.17/bin/xl migrate-receive");
+        Files.createSymbolicLink(
+                Files.createDirectories(host.root().resolve("proc/80/fd")).resolve("1"),
+                Path.of("/var/log/xen/xl-www--incoming.log"));
+    }
+
+    void destroyDomain() throws IOException {
+        hasDomain = false;
+        Files.delete(
+                host.root()
+                        .resolve(
+                                kind == GuestKind.XL
+                                        ? RECORD
+                                        : "run/libvirt/%s/www.xml".formatted(libvirtDirectory())));
+        host.file("run/libvirt/%s/foreign guest.xml".formatted(libvirtDirectory()), "<domstatus/>");
+    }
+
     void pass(Duration time) {
         now = now.plus(time);
     }
@@ -121,7 +150,9 @@ final class FakeHypervisor implements Programs {
         if (!nonsense.isEmpty()) return new Result(0, nonsense, "");
         if (line.equals("kill -KILL " + TRANSPORT)) isMigrating = false;
         if (line.startsWith("virsh") && kind != GuestKind.XL) return virsh(line);
-        if (line.startsWith("xl") && kind != GuestKind.QEMU) return new Result(0, xl(line), "");
+        if (line.startsWith("xl") && kind != GuestKind.QEMU)
+            return new Result(
+                    0, hasDomain ? xl(line) : xl(line).replaceAll(".*\\bwww\\b.*\n", ""), "");
         if (line.matches("(kill|crm_node|systemctl|systemd-run) .*"))
             return new Result(0, members, "");
         throw new ToolException(
@@ -143,8 +174,14 @@ final class FakeHypervisor implements Programs {
 
     private String virshOutput(String line) {
         boolean isPaused = flags.contains("p");
-        if (line.contains("list --name"))
-            return (isPaused ? "www\n" : "") + "\n/\nwww\nforeign guest\n";
+        if (line.contains("list --name")) {
+            String active = (hasDomain ? "www\n" : "") + "foreign guest\n";
+            String all = "\n/\n" + active + (isRebooting ? "www\n" : "");
+            return (isPaused ? "www\n" : "")
+                    + "\n/\n"
+                    + active
+                    + (line.endsWith("--all") ? all : "");
+        }
         if (line.contains("dumpxml")) return "running (booted)\n\n" + xml();
         if (line.contains("domstate")) return isPaused ? "paused" : "running";
         if (line.contains("domstats"))

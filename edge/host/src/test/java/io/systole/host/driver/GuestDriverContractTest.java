@@ -56,6 +56,28 @@ class GuestDriverContractTest {
         assertEquals(List.of("web PAUSED", "none RUNNING"), listed());
     }
 
+    @Test
+    void aGuestThatIsGoneIsMissedByTheNextInspectionAndIsNotListed() throws IOException {
+        assertTrue(kind.has(GuestCapability.NOTICED_CRASH));
+        var definitions = Map.of("www", hypervisor.vm().definition().orElseThrow());
+        driver.inspect(definitions);
+        hypervisor.calls.clear();
+        assertEquals(definitions.keySet(), driver.inspect(definitions).guests().keySet());
+        assertEquals(List.of(), hypervisor.calls, "watching a guest costs no process");
+
+        hypervisor.destroyDomain();
+        assertEquals(Map.of(), driver.inspect(definitions).guests());
+        assertEquals(List.of("none RUNNING"), listed());
+    }
+
+    @Test
+    void aGuestThatRebootsStaysListed() throws IOException {
+        hypervisor.beginReboot();
+        assertTrue(
+                listed().contains(kind == GuestKind.QEMU ? "web RUNNING" : "web ENDED"),
+                listed().toString());
+    }
+
     /// Through the helper's format, which must keep a name with a space.
     private List<String> listed() throws IOException {
         List<ListedDomain> domains = driver.list(RESOURCES);

@@ -2,7 +2,6 @@ package io.systole.host.driver;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -12,6 +11,7 @@ import io.systole.control.migration.Hypervisor;
 import io.systole.control.report.LoadReport;
 import io.systole.control.report.MigrationProgress;
 import io.systole.host.protocol.HypervisorLoad;
+import io.systole.host.protocol.ListedDomain.Migration;
 import io.systole.model.GuestKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ class XlDriverTest {
     }
 
     private void assertIsNotSent() throws IOException {
-        assertFalse(driver.list(Map.of()).getFirst().isSent());
+        assertEquals(Migration.NONE, driver.list(Map.of()).getFirst().migration());
         assertRefused("xl is not sending www", () -> driver.abort("web", "www"));
     }
 

@@ -13,6 +13,7 @@ import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
 import io.systole.control.xen.XenDomain.State;
 import io.systole.host.protocol.ListedDomain;
+import io.systole.host.protocol.ListedDomain.Migration;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.pacemaker.tools.PacemakerTools;
@@ -49,15 +50,16 @@ class FactReporterTest implements TaskStatus {
             </status></cib>
             """;
 
+    private static final String HERE = DOCUMENT.replace("node='kvm1'", "node='kvm2'");
+
     private Instant now = Instant.parse("2026-01-05T08:00:00Z");
-    private final String running =
-            CibWriter.write(
-                    new Snapshot(parse(DOCUMENT), now, _ -> Policy.CONTINUITY).atRest().document());
+    private String running = atRest(DOCUMENT);
     private final List<String> writes = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
     private String inCib = "";
     private Element document = parse(running.replace("FACTS", ""));
     private String domains = "ok";
+    private int listings;
     private FactReporter reporter = start();
 
     @Test
@@ -131,6 +133,91 @@ class FactReporterTest implements TaskStatus {
         assertTrue(writes.contains("--refresh"), writes::toString);
     }
 
+    // ---- The same host, with `web` running on it.
+
+    @Test
+    void aGuestThatTheInspectionMissesIsReportedAsAbsentByTheNextPoll() {
+        runHere();
+        domains = "ok";
+        inspect();
+        assertTrue(inCib.matches("web domain absent \\w+"), inCib);
+
+        listings = 0;
+        pass(65);
+        assertEquals(1, writes.size(), writes::toString);
+        assertTrue(listings <= 3, listings + " listings");
+
+        domains = listed(State.RUNNING);
+        inspect("web");
+        assertEquals("", inCib);
+    }
+
+    @Test
+    void aGuestIsAbsentOnlyOnceXenHasGivenUpItsReboot() {
+        runHere();
+        domains = listed(State.ENDED);
+        inspect();
+        pass(10);
+        assertEquals(List.of(), writes);
+        domains = "ok";
+        pass(1);
+        assertTrue(inCib.startsWith("web domain absent"), inCib);
+    }
+
+    @Test
+    void neitherAFailedListingNorAGuestThatIsBeingHandedOverIsAbsent() {
+        runHere();
+        domains = "virsh: error: failed to connect to the hypervisor";
+        inspect();
+        pass(40);
+        domains = listed("www--migratedaway", State.SUSPENDED, Migration.NONE);
+        pass(40);
+        assertEquals(List.of(), writes);
+    }
+
+    @Test
+    void aHypervisorThatIsNotListedHasNoAbsentGuests() {
+        running =
+                atRest(
+                        HERE.replace(
+                                "<nvpair id='wc'",
+                                "<nvpair id='h' name='hypervisor' value='qemu:///session'/><nvpair id='wc'"));
+        setInCib("");
+        check(DEFINED);
+        pass(40);
+        assertEquals(List.of(), writes);
+    }
+
+    @Test
+    void aRunningGuestCostsAListingEveryHalfMinute() {
+        runHere();
+        listings = 0;
+        for (int i = 0; i < 120; i++) inspect("web");
+        assertEquals(4, listings);
+        assertEquals(List.of(), writes);
+    }
+
+    private void runHere() {
+        running = atRest(HERE);
+        setInCib("");
+        domains = listed(State.RUNNING);
+        check(DEFINED);
+        inspect("web");
+        pass(25);
+    }
+
+    private void inspect(String... found) {
+        reporter.inspected(List.of(found), List.of(), now);
+        pass(1);
+    }
+
+    private String atRest(String configuration) {
+        return CibWriter.write(
+                new Snapshot(parse(configuration), now, _ -> Policy.CONTINUITY)
+                        .atRest()
+                        .document());
+    }
+
     private void reportStray() {
         check(DEFINED);
         domains = listed(State.RUNNING);
@@ -139,7 +226,12 @@ class FactReporterTest implements TaskStatus {
     }
 
     private static String listed(State state) {
-        return new ListedDomain("www", state, Optional.empty(), OptionalInt.empty(), false).format()
+        return listed("www", state, Migration.NONE);
+    }
+
+    private static String listed(String name, State state, Migration migration) {
+        return new ListedDomain(name, state, Optional.empty(), OptionalInt.empty(), migration)
+                        .format()
                 + "\nok";
     }
 
@@ -147,7 +239,10 @@ class FactReporterTest implements TaskStatus {
         return new FactReporter(
                 KVM2,
                 new PacemakerTools((_, command) -> run(command)),
-                _ -> domains,
+                _ -> {
+                    listings++;
+                    return domains;
+                },
                 this::snapshot,
                 this,
                 _ -> {});
