@@ -35,7 +35,7 @@ class AbortedMigrationIT {
                     .run("crm_attribute --type op_defaults --name timeout --update 60s");
             cluster.add(
                     domain("big").withParameter("force_stop", "true"),
-                    domain("small").withParameter("force_stop", "true"));
+                    domain("small").withParameter("force_stop", "true").withMonitorEvery("1h"));
             Host one = cluster.coordinator();
             one.run("cibadmin --modify --xml-text '<op id=\"big-migrate_to\" timeout=\"20min\"/>'");
             // A new DC would not wait for the migration.
@@ -54,7 +54,6 @@ class AbortedMigrationIT {
                 until(
                         "the daemons follow the cluster",
                         () -> first.isConnected() && second.isConnected());
-                String monitor = "the repetition of the failed monitor of small";
                 cancel(cluster, one, two, second, () -> {});
 
                 leave(cluster, third);
@@ -64,17 +63,26 @@ class AbortedMigrationIT {
                         cluster,
                         one,
                         two,
-                        monitor,
+                        "the recovery of small",
                         () -> {
                             join(third, one);
                             crash(two);
                         });
+                assertEquals(List.of("1"), failCounts(one, "small"));
 
+                // The third host has no daemon, so only the monitor notices a crash there.
+                one.run(
+                        "cibadmin --modify --xml-text '<op id=\"small-monitor\" interval=\"10s\"/>'");
                 cluster.move("small", third);
                 cluster.untilOn("small", third);
                 cluster.clearConstraints();
                 cluster.untilIdle();
-                duringMigration(cluster, two, one, monitor, () -> crash(third));
+                duringMigration(
+                        cluster,
+                        two,
+                        one,
+                        "the repetition of the failed monitor of small",
+                        () -> crash(third));
                 assertEquals(third.name(), cluster.where("small"));
                 duringMigration(cluster, one, two, "the fencing of " + third, third::cutPower);
                 loseTarget(cluster, cluster.host(cluster.where("big")), third);
@@ -93,6 +101,14 @@ class AbortedMigrationIT {
 
     private static void crash(Host ofSmall) {
         ofSmall.run("kill -KILL $(cat /run/libvirt/qemu/small.pid)");
+    }
+
+    private static List<String> failCounts(Host host, String vm) {
+        return host.run(
+                        "cibadmin --query | grep -oP 'name=\"fail-count-%s#[^\"]*\" value=\"\\K[^\"]*'"
+                                .formatted(vm))
+                .lines()
+                .toList();
     }
 
     private static void leave(Cluster cluster, Host host) {

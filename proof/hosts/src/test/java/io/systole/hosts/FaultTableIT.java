@@ -85,7 +85,7 @@ class FaultTableIT {
                 +
 """
 
-The recovery of the killed guest begins %s after its monitor has failed, instead of %s; the repeated monitor takes %s of that
+Without `systoled`, the recovery of the killed guest begins %s after its monitor has failed, instead of %s; the repeated monitor takes %s of that
 (the median of three times).
 
 """

@@ -147,6 +147,25 @@ class XenLeftoverIT {
         assertEquals(List.of(), watch.interruptions());
     }
 
+    /// Xen destroys the domain in both cases. The regular monitor comes too late for this test.
+    @Test
+    void aGuestThatRebootsIsLeftAloneAndOneThatCrashesIsRecovered() {
+        String vm = "rebooting2";
+        var watch = cluster.watch();
+        cluster.add(guest(vm).withMonitorEvery("1h"));
+        Host host = cluster.host(cluster.where(vm));
+        until("it has rebooted twice", () -> cluster.boots(vm) == 3);
+        assertEquals(List.of(), cluster.logged(vm + " domain absent"));
+
+        host.run("xl destroy " + vm);
+        until("it runs again", () -> watch.operations("start", vm).size() == 2);
+        assertEquals(
+                1,
+                watch.operations("monitor", vm).stream().filter(it -> it.exitCode() != 0).count());
+        assertFalse(cluster.logged(vm + " domain absent").isEmpty());
+        cluster.disable(vm);
+    }
+
     @Test
     void theRootHelperDestroysNoGuest() {
         String id = source.run("xl list vm1 | awk 'NR == 2 { print $2 }'").strip();

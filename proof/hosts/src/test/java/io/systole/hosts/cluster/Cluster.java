@@ -251,6 +251,11 @@ public final class Cluster implements AutoCloseable {
         return history().where(resource);
     }
 
+    /// How often a guest has booted, according to its own output.
+    public int boots(String guest) {
+        return Guest.readAll(shared()).getOrDefault(guest, new Guest(0, 0)).boots();
+    }
+
     public void untilOn(String resource, Host host) {
         until("%s runs on %s".formatted(resource, host), () -> where(resource).equals(host.name()));
     }

@@ -152,6 +152,11 @@ public record ConfigurationPart(String section, String xml, List<String> guests)
                 .with("instance_attributes", pairs(id(), Map.of(name, value)));
     }
 
+    public ConfigurationPart withMonitorEvery(String interval) {
+        return resource(
+                xml.replaceFirst("(name=\"monitor\" interval=\")[^\"]*", "$1" + interval), guests);
+    }
+
     public ConfigurationPart withStopTimeout(String timeout) {
         return withTimeout("stop", timeout);
     }

@@ -24,6 +24,8 @@
  *
  * With VARIABLES each boot leaves a mark in the flash chip of the UEFI variables: a B, at 4096 plus the number of the boot.
  *
+ * With REBOOTS it resets itself that many times, each between 1 and 4 s after a boot.
+ *
  * With SLOW it ticks once a second, for hosts on which each write is costly.
  *
  * `make-guest` compiles it.
@@ -123,6 +125,10 @@ void live(void) {
 #endif
         tell(tick, '|'), tell(tick, '\n');
         for (unsigned half = 0; half < 2; half++) sleep(2 * (tick - 1) + half);
+#if REBOOTS
+        enum { KEYBOARD_COMMAND = 0x64, RESET = 0xfe };
+        if (*boots <= REBOOTS && tick == 9 + *boots * 7 % 27) __asm__ volatile("outb %b0, %1" ::"a"(RESET), "N"(KEYBOARD_COMMAND));
+#endif
 #ifdef SLOW
         for (unsigned char rest = 16; rest; rest--) __asm__ volatile("sti; hlt");
 #endif
