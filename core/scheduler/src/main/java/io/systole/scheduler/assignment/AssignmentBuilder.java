@@ -247,6 +247,11 @@ final class AssignmentBuilder implements PromotionBuilder {
         return order;
     }
 
+    /// Returns the scores before any colocation was applied.
+    NodeScores initialScores(Primitive resource) {
+        return initialScores.of(resource);
+    }
+
     NodeLoads loads() {
         return loads;
     }

@@ -154,6 +154,7 @@ final class PrimitiveAssigner {
         if (!builder.isUnassigned(primitive)) return;
         var target = wanted.or(capacity::recommended);
         bestNode(primitive, builder.scores(primitive), target)
+                .map(node -> preferRoom(primitive, node))
                 .map(node -> preferFit(primitive, node))
                 .filter(node -> isAcceptable(primitive, node))
                 .map(node -> context.preferenceOnlyMoves.choose(primitive, node))
@@ -231,6 +232,36 @@ final class PrimitiveAssigner {
     private boolean isAcceptable(Primitive primitive, Node node) {
         return !builder.scores(primitive).of(node).isNegative()
                 && (builder.isUsable(node) || node.isGuest());
+    }
+
+    /// Returns `best`, or a better choice if the resource would push others off `best`: a node with room beside its
+    /// residents, for which the locations speak as much. Making room takes migrations, after each of which the next plan
+    /// may choose differently.
+    private Node preferRoom(Primitive primitive, Node best) {
+        if (!context.inventory.policy().has(Behavior.BALANCE_CALMLY)
+                || context.inventory.options().placement() == PlacementStrategy.DEFAULT
+                || !primitive.isUnique()
+                || context.situation.of(primitive).active().contains(best)
+                || fitsBesideResidents(primitive, best)
+                || !needOfAll(primitive).equals(builder.need(primitive))) return best;
+        NodeScores located = builder.initialScores(primitive);
+        NodeScores scores = builder.scores(primitive).copy();
+        for (Node node : scores.nodes())
+            if (located.of(node).compareTo(located.of(best)) < 0
+                    || !fitsBesideResidents(primitive, node))
+                scores.ban(node, Cause.CAPACITY, /* detail= */ "");
+        return bestNode(primitive, scores, /* wanted= */ Optional.empty())
+                .filter(node -> !scores.of(node).isNegative() && isAcceptable(primitive, node))
+                .orElse(best);
+    }
+
+    /// Whether the node has room for the resource, and for those that run there and are not placed yet.
+    private boolean fitsBesideResidents(Primitive primitive, Node node) {
+        Utilization free = builder.free(node);
+        for (Primitive resident : context.situation.runningOn(node))
+            if (resident != primitive && builder.isUnassigned(resident))
+                free = free.minus(builder.need(resident));
+        return free.suffices(builder.need(primitive));
     }
 
     /// Returns `best`, or a better choice if `best` is unfit. A host is unfit if it has reported that it can't run the resource,
