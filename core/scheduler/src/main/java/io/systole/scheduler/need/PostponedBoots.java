@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 ///
 /// - web can't be stopped yet, because it migrates, or probes must still show where it runs. Such states end by themselves. If
 ///   only an operator can end web's state, db does not wait.
-/// - db is still being probed. After a clean-up db only seems to be down, which is no reason to stop a VM.
+/// - db is still being probed. After a clean-up db only seems to be down, which is no reason to stop web.
 public final class PostponedBoots {
     private PostponedBoots() {}
 
@@ -39,8 +39,8 @@ public final class PostponedBoots {
                 continue;
             if (cannotBeStoppedYet(situation.of(dependant))) notStoppable.add(dependant);
             // The second case: a dependency that seems to be down is still being probed. Its boot
-            // waits only for the sake of a healthy VM that the plan would not stop anyway.
-            if (!dependant.isMigratable() || situation.of(dependant).failed()) continue;
+            // waits only for the sake of a healthy dependant that the plan would not stop anyway.
+            if (situation.of(dependant).failed()) continue;
             for (Need need : needs.of(dependant))
                 if (need.restartsAfterBoot()
                         && need.down(situation).stream().anyMatch(isProbed)
