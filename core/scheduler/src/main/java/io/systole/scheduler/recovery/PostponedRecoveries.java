@@ -4,6 +4,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.need.Need;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.plan.ActionPlan;
@@ -13,15 +14,16 @@ import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.replanning.RunningResources;
 import io.systole.scheduler.situation.Situation;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /// Finds the stops and demotions that must wait for a later transition, because a dependant can't stop or leave now. If web
 /// depends on db, then db's stop waits in these cases:
 ///
-/// - web's migration is half done, and db would be stopped on the target. A failed db can't be held, so its recovery is left to
+/// - web's migration is unfinished, and db would be stopped on the target. A failed db can't be held, so its recovery is left to
 ///   the next transition, in which web can leave or stop first.
-/// - web's migration is half done, and db would restart on any node, because db's definition has changed or db is active twice.
+/// - web's migration is unfinished, and db would restart on any node, because db's definition has changed or db is active twice.
 /// - The cluster manages web but can't stop it now: web's location is in doubt, or a dependant of web is blocked.
 public final class PostponedRecoveries {
     private PostponedRecoveries() {}
@@ -44,15 +46,14 @@ public final class PostponedRecoveries {
                                 && !situation.of(it).failed()
                                 && situation.of(it).halfDone().isEmpty());
         var postponed = new LinkedHashSet<PlannedAction>();
-        // The first two cases. A move is `resumed` if it is half done: `migrate_to` has ended, and
-        // `migrate_from` is still due. The migration is found by its stop on the source.
+        // The first two cases. An unfinished migration is found by its stop on the source.
         for (PlannedAction sourceStop : plan.chosen())
             if (sourceStop.is(Task.STOP)
                     && sourceStop.resource().orElse(null) instanceof Primitive dependant
-                    && plan.moves().get(dependant.index()) instanceof MoveKind.Live move
-                    && move.resumed())
+                    && targetOfUnfinished(dependant, plan, situation).orElse(null)
+                            instanceof Node target)
                 for (PlannedAction candidate : plan.chosen())
-                    if (disturbsArrival(candidate, dependant, move.to(), needs, restarts))
+                    if (disturbsArrival(candidate, dependant, target, needs, restarts))
                         postponed.add(candidate);
         // The third case. A dependency that lacks quorum or its ticket must stop anyway.
         for (PlannedAction evidence : plan.actions())
@@ -67,6 +68,18 @@ public final class PostponedRecoveries {
                         postponed.add(candidate);
             }
         return postponed.isEmpty() ? postponed : new PlanPaths(plan).withSuccessors(postponed);
+    }
+
+    /// Returns the node to which the VM has migrated, if the plan only finishes that: with `migrate_from`, or by stopping
+    /// what is left on the source.
+    private static Optional<Node> targetOfUnfinished(
+            Primitive vm, ActionPlan plan, Situation situation) {
+        if (plan.moves().get(vm.index()) instanceof MoveKind.Live move && move.resumed())
+            return Optional.of(move.to());
+        return situation.of(vm).migration() instanceof MigrationState.Arrived arrived
+                        && !plan.stops(vm, arrived.host())
+                ? Optional.of(arrived.host())
+                : Optional.empty();
     }
 
     /// Whether the action shows that `dependant` can't stop now: it is an impossible stop, or a probe while the location is
