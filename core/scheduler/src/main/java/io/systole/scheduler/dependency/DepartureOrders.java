@@ -57,6 +57,16 @@ record DepartureOrders(
                         .orElseGet(() -> serving.servedBy(supplier, user));
         var usedNow =
                 serving.now(supplier.resource(), supplier.task(), situation.of(user).active());
+        // A dependant that stays on a node which loses its instance does not survive the failure of
+        // that instance, if the ordering is mandatory and has no minimum.
+        if ((servedBy == ServedBy.OTHER_NODES || servedBy == ServedBy.ALL)
+                && minimum.isEmpty()
+                && pair.force() == Force.MANDATORY_INVERSE
+                && supplier.resource() instanceof Clone
+                && staysOnItsNode(user))
+            for (Primitive server : usedNow)
+                if (situation.of(server).failed())
+                    restartAfter(new Event(server, supplier.task()), dependant);
         // No single instances can be picked out, so the whole supplier waits.
         if (servedBy == ServedBy.ALL || (servedBy == ServedBy.NOTHING && usedNow.isEmpty())) {
             orders.add(dependant, supplier, flags);
@@ -76,15 +86,7 @@ record DepartureOrders(
         var flagsWithoutOverlap =
                 flags.has(OrderFlag.PULLS_FIRST) ? flags.with(OrderFlag.LEAVES_FIRST) : flags;
         boolean targetStartsAfterStops = targetStartsAfterStops(supplier, usedOnTarget);
-        // Whether the dependant needs instances on other nodes, by a mandatory ordering without a
-        // minimum. It then does not survive the failure of one that it uses.
-        boolean restartsAfterFailure =
-                servedBy == ServedBy.OTHER_NODES
-                        && minimum.isEmpty()
-                        && pair.force() == Force.MANDATORY_INVERSE;
         for (Primitive server : usedNow) {
-            if (restartsAfterFailure && situation.of(server).failed() && staysOnItsNode(user))
-                restartAfter(new Event(server, supplier.task()), dependant);
             // There is no overlap if the target's instance comes up only after this one has
             // stopped, for example because it is the same instance.
             boolean lacksOverlap =
