@@ -51,6 +51,7 @@ promise('the title counts emptied hosts and names what was interrupted', () => {
     const drain = {host: 'xen1', from: at(5), emptied: at(20)};
     same('Today: one host emptied, no VM stopped', say([there, back], [], [drain]));
     same('Today: one host emptied, db was stopped', say([], [down('stopped', 10, 20)], [drain]));
+    same('Today: db went down for an unknown reason', say([], [down('unknown', 10, 20)], []));
     same('Today: db went down with its host', say([], [down('lost', 10, 20)], [{host: 'xen1', from: at(5)}]));
 });
 

@@ -112,7 +112,6 @@ final class ResourceTrace {
     // ---- Changes.
 
     void lose(NodeName host, Instant at) {
-        if (ends.isDoubtedOn(host)) ends.trustCrash();
         stops.remove(host);
         starts.remove(host);
         end(host, Cause.LOST, at);
@@ -147,7 +146,6 @@ final class ResourceTrace {
     /// @return the arrival of a migration, if this operation is the last of the probes that prove it
     Optional<PastOperation> follow(PastOperation operation, boolean mayMiss) {
         NodeName host = operation.host();
-        if (!operation.is(Task.MONITOR) || operation.saysStopped()) ends.trustCrash();
         if (operation.hasSucceeded()) withoutDefinition.remove(host);
         switch (operation.task()) {
             case Task.START -> start(operation);
@@ -178,6 +176,7 @@ final class ResourceTrace {
         }
         if (!runsOn(start.host())) presences.remove(start.host());
         migrations.clear();
+        ends.trustCrash();
         starts.put(start.host(), start);
         if (start.hasSucceeded()) confirm(start.host(), start.ended());
     }
@@ -267,7 +266,7 @@ final class ResourceTrace {
         migrations.answer(host, Source.LEFT);
         PendingStop stop = stops.remove(host);
         if (stop != null) end(host, Cause.STOPPED, stop.began());
-        else if (runsOn(host)) end(host, Cause.CRASHED, monitor.began());
+        else if (runsOn(host) || ends.isDoubtedOn(host)) end(host, Cause.CRASHED, monitor.began());
         else if (presences.containsKey(host)) presences.put(host, Presence.LEFTOVER);
         if (!migrations.mayContinueTo(host)) migrations.remove(host);
     }
@@ -306,6 +305,7 @@ final class ResourceTrace {
 
     /// Notes that the host no longer has the resource, and that this is how it has ended if it was there.
     private void end(NodeName host, Cause cause, Instant at) {
+        if (ends.isDoubtedOn(host)) ends.trustCrash();
         Presence was = presenceOn(host);
         boolean isMigrationEnd = was.isUnconfirmed() || migrations.isSource(host);
         if (!was.mayRun()) return;

@@ -9,8 +9,8 @@ import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.SimulatedCluster;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -26,8 +26,8 @@ final class EventJudge {
     /// The calls of agents whose end has not been reported, as `start web n1`.
     private final Set<String> unreported = new HashSet<>();
 
-    /// A migration is recorded before its agent is called.
-    private final Set<ClusterEvent.MigrationBegan> announced = new LinkedHashSet<>();
+    /// A migration is recorded before its agent is called. A new DC may queue several behind one that hangs.
+    private final List<ClusterEvent.MigrationBegan> announced = new ArrayList<>();
 
     EventJudge(SimulatedCluster cluster, Health health, Consumer<String> broken) {
         this.cluster = cluster;

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.control.edit.CibValues;
+import io.systole.control.facts.PublishedFacts;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.Downtime;
 import io.systole.control.history.HistoryBuilder;
@@ -99,7 +100,7 @@ final class TimelineJudge {
             }
             NodeName last = lastHosts.get(vm);
             if (last == null || !cluster.running().hosts(vm).isEmpty()) awaitingNotice.remove(vm);
-            else if (awaitingNotice.contains(vm) && isCopyTakenFor(vm)) {
+            else if (awaitingNotice.contains(vm) && (isCopyTakenFor(vm) || isHidden(vm, last))) {
                 outages(vm).set(outages(vm).size() - 1, new Outage(End.UNNOTICED, true));
                 awaitingNotice.remove(vm);
             } else if (awaitingNotice.contains(vm)) {
@@ -148,6 +149,13 @@ final class TimelineJudge {
                         .filter(it -> cluster.running().isThere(vm, it.name()))
                         .flatMap(it -> latest(vm, it.name()))
                         .anyMatch(it -> it.task().equals(Task.MONITOR) && it.succeeded());
+    }
+
+    /// Without the definition an agent denies a guest that runs, too, so its answer is no notice.
+    private boolean isHidden(String vm, NodeName host) {
+        return outages(vm).getLast().end() == End.UNNOTICED
+                && PublishedFacts.of(cluster.document(), host).contains(vm + " definition-missing ")
+                && isNoticed(vm, host);
     }
 
     /// Its host is lost, or a monitor there has reported that it does not run.
