@@ -31,10 +31,12 @@ public final class MonitorRetries {
 
     private MonitorRetries() {}
 
-    /// Plans the steps for all unconfirmed failures, except on remote and guest nodes that are about to be reset.
+    /// Plans the steps for all unconfirmed failures, except on remote and guest nodes that are about to be reset. While the
+    /// agent may reject a VM's changed parameters, its monitors keep the former ones, and so are not started again.
     public static void plan(Planning planning) {
         for (UnconfirmedFailure failure : planning.situation().unconfirmedFailures())
             if (failure.needsSteps()
+                    && planning.situation().of(failure.resource()).change().doubt().isEmpty()
                     && !planning.assignment().of(failure.node()).contact().needsReset())
                 plan(planning, failure);
         for (SuspectedCrash crash : planning.situation().suspectedCrashes()) plan(planning, crash);
