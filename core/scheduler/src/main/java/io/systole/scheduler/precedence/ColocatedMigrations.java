@@ -34,10 +34,12 @@ public record ColocatedMigrations(PlanDraft draft, Needs needs) {
     }
 
     private void add(Primitive dependant, Node from, Node to, Primitive partner, Need need) {
-        // On the source, the partner stops only after the stop that ends the migration.
+        // On the source, the partner stops only after the stop that ends the migration. A stop that
+        // only ends its own migration there takes nothing away.
         relate(
                 actionOn(from, dependant, Task.STOP),
-                actionOn(from, partner, need.promoted() ? Task.DEMOTE : Task.STOP),
+                actionOn(from, partner, need.promoted() ? Task.DEMOTE : Task.STOP)
+                        .filter(it -> !it.abortsMigration()),
                 OrderFlag.LEAVES_FIRST);
 
         // The migration needs the partner's start on the target (GATE), unless the partner migrates
