@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Leaves voluntary migrations for a later transition while there is [UrgentWork], or while a VM that is down may need the room
@@ -39,8 +40,9 @@ public final class PostponedMigrations {
         this.migrating = analysis.migrating().stream().filter(this::canWait).toList();
     }
 
-    /// Returns alternative sets of holds, of which the caller uses the first that does no harm. The first set postpones all
-    /// voluntary migrations. That may block the urgent work itself, so the second spares the migrations that it waits for.
+    /// Returns alternative sets of holds, of which the caller uses the first that does no harm. The first postpones all
+    /// voluntary migrations. Other VMs may then migrate instead, to balance the load, so the second holds those, too. Both may
+    /// block the urgent work itself, so the last two spare the migrations that it waits for.
     public List<List<Hold>> forUrgentWork() {
         if (urgent.works().isEmpty()) return List.of();
         Optional<UrgentWork> anyWork = urgent.first(/* except= */ Set.of());
@@ -54,14 +56,17 @@ public final class PostponedMigrations {
                 vm -> isRequested(vm) ? workForRequests : anyWork;
         // These are the urgent actions, those of failed resources, and all that they wait for.
         Set<PlannedAction> urgentOrAwaited = urgent.withInputs();
-        var notAwaited =
-                migrating.stream()
-                        .filter(vm ->
-                                analysis.chosen(vm).stream()
-                                        .noneMatch(it ->
-                                                it.is(Task.MIGRATE_TO)
-                                                        && urgentOrAwaited.contains(it)));
-        return Stream.of(holds(withQueued(), givesWayTo), holds(notAwaited, givesWayTo))
+        Predicate<Primitive> isNotAwaited =
+                vm ->
+                        analysis.chosen(vm).stream()
+                                .noneMatch(it ->
+                                        it.is(Task.MIGRATE_TO) && urgentOrAwaited.contains(it));
+        var notAwaited = migrating.stream().filter(isNotAwaited).toList();
+        return Stream.of(
+                        holds(withQueued(), givesWayTo),
+                        holds(withAllOthers(migrating), givesWayTo),
+                        holds(notAwaited.stream(), givesWayTo),
+                        holds(withAllOthers(notAwaited).filter(isNotAwaited), givesWayTo))
                 .filter(it -> !it.isEmpty())
                 .distinct()
                 .toList();
@@ -101,8 +106,22 @@ public final class PostponedMigrations {
                         .distinct()
                         .filter(it -> situation.of(it).isDrained())
                         .flatMap(it -> situation.runningOn(it).stream())
-                        .filter(it -> it.isMigratable() && !analysis.interrupts(it) && canWait(it));
+                        .filter(this::canStay);
         return Stream.concat(migrating.stream(), queued).distinct();
+    }
+
+    /// Returns these migrating VMs and all others that could migrate; none if there are no such migrations.
+    private Stream<Primitive> withAllOthers(List<Primitive> vms) {
+        if (vms.isEmpty()) return Stream.empty();
+        var others =
+                situation.inventory().nodes().stream()
+                        .flatMap(it -> situation.runningOn(it).stream())
+                        .filter(this::canStay);
+        return Stream.concat(vms.stream(), others).distinct();
+    }
+
+    private boolean canStay(Primitive resource) {
+        return resource.isMigratable() && !analysis.interrupts(resource) && canWait(resource);
     }
 
     /// Holds each VM on its source, if `work` returns something that the VM gives way to.
