@@ -8,6 +8,8 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.placement.UtilizationLine;
 import io.systole.scheduler.plan.MoveKind;
@@ -96,13 +98,26 @@ public record PlanFaults(
         var assignment = analysis.assignment();
         return analysis.situation().inventory().all().stream()
                 .flatMap(it -> analysis.constraints().all().thisWith(it).stream())
-                .filter(it -> it.score().isMandatory())
+                .filter(it -> it.score().isMandatory() && !isRepairPostponed(it, analysis))
                 .flatMap(rule ->
                         nodes(rule.dependent(), rule.dependentRole(), assignment)
                                 .filter(node ->
                                         hasPartner(node, rule, assignment)
                                                 != rule.score().isInfinity()))
                 .count();
+    }
+
+    /// Whether the dependent VM runs without its partner already, and its migration only waits for urgent work.
+    private static boolean isRepairPostponed(Colocation rule, ImpactAnalysis analysis) {
+        Hold hold = analysis.assignment().holds().holdOf(rule.dependent()).orElse(null);
+        return hold != null
+                && hold.reason() instanceof HoldReason.GivesWay
+                && rule.score().isInfinity()
+                && rule.primary().primitives().stream()
+                        .map(analysis.situation()::of)
+                        .filter(it ->
+                                rule.primaryRole() != Role.PROMOTED || it.role() == Role.PROMOTED)
+                        .noneMatch(it -> it.active().contains(hold.node()));
     }
 
     private static long unfitArrivals(ImpactAnalysis analysis) {
