@@ -3,6 +3,7 @@ package io.systole.control.migration;
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.RecordedPresence;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.cib.status.TransitionKey;
 import io.systole.control.edit.CibValues;
@@ -18,11 +19,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Predicts the CIB after the running migrations have been aborted and the hosts probed, for [BlockedWork].
 ///
 /// Each migrating VM is at rest on its source there. A history that a clean-up, a join or the restart of a controller has erased
-/// is replaced by its last known state, because the probes will most likely confirm that.
+/// is replaced by its last known state if the resource was active, because the probes will most likely confirm that.
 final class AbortForecast {
     /// The interval of an invented monitor, in milliseconds.
     private static final String INTERVAL = "1";
@@ -41,9 +43,14 @@ final class AbortForecast {
     void changed(Element document) {
         var known = new HashMap<String, Map<String, Element>>();
         for (Element state : onlineHosts(document).toList()) {
-            var own = new LinkedHashMap<>(histories.getOrDefault(state.id(), Map.of()));
+            var erased = new LinkedHashMap<>(histories.getOrDefault(state.id(), Map.of()));
+            var own = new LinkedHashMap<String, Element>();
             for (Element history : ResourceHistory.elementsIn(state))
-                own.merge(history.id(), history, AbortForecast::better);
+                own.put(history.id(), better(erased.remove(history.id()), history));
+            // A resource that was stopped may start after its clean-up. Without the section for
+            // histories, the host is in the middle of a rewrite.
+            if (state.child("lrm").isPresent()) erased.values().removeIf(it -> !isActive(it));
+            own.putAll(erased);
             known.put(state.id(), own);
         }
         histories = known;
@@ -51,11 +58,16 @@ final class AbortForecast {
     }
 
     /// Returns the present history, unless a rewrite may have erased a running `migrate_to` from it.
-    private static Element better(Element known, Element present) {
-        return known == present
-                        || HiddenOperation.mayBeDeparture(ResourceHistory.of(present).entries())
+    private static Element better(@Nullable Element known, Element present) {
+        if (known == null || known == present) return present;
+        return HiddenOperation.mayBeDeparture(ResourceHistory.of(present).entries())
                 ? known
                 : present;
+    }
+
+    private static boolean isActive(Element history) {
+        return departure(history).isPresent()
+                || RecordedPresence.of(ResourceHistory.of(history).entries()).isActive();
     }
 
     /// Returns the VMs whose `migrate_to` is running, as far as that is known.
