@@ -9,6 +9,7 @@ import io.systole.cib.config.ResourceTree;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.OperationHistories;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.RequestedStops;
@@ -188,9 +189,23 @@ final class PlacedResources {
     /// live migration, a stop only cleans up on the source.
     private List<NodeName> shownHosts(String id, PrimitiveState status) {
         if (!status.nodes().isEmpty()) return past.withoutStopping(id, status.nodes());
-        var pending = status.pending().filter(it -> !it.task().equals(Task.MONITOR));
+        var pending =
+                status.pending()
+                        .filter(it -> !it.task().equals(Task.MONITOR))
+                        .filter(it -> lost.contains(it.node()) || !isOff(it.node()));
         return past.withoutStopping(
                 id, pending.map(PrimitiveState.Pending::node).stream().toList());
+    }
+
+    /// Returns the operation that is running. A host that was lost during its shutdown is not fenced, and keeps the record of
+    /// its last operation.
+    private Optional<PrimitiveState.Pending> pending(PrimitiveState status) {
+        return status.pending().filter(it -> !isOff(it.node()));
+    }
+
+    private boolean isOff(NodeName host) {
+        return CibValues.clusterNodes(document).containsKey(host)
+                && !CibValues.isMember(document, host);
     }
 
     /// Returns the hosts of a VM that runs more than once; empty for any other.
@@ -240,7 +255,7 @@ final class PlacedResources {
         if (status.migration() instanceof MigrationState.Stray) return State.RUNNING;
         if (status.failed()) return State.FAILED;
         // Without a pending operation, the default branch applies.
-        return switch (status.pending().map(PrimitiveState.Pending::task).orElse(Task.MONITOR)) {
+        return switch (pending(status).map(PrimitiveState.Pending::task).orElse(Task.MONITOR)) {
             case Task.MIGRATE_TO, Task.MIGRATE_FROM -> State.MIGRATING;
             case Task.START -> State.STARTING;
             // A stop elsewhere only cleans up after a migration.
@@ -276,7 +291,7 @@ final class PlacedResources {
                     status.nodes().isEmpty() ? "the hosts are being probed" : "its host is lost");
         if (status.migration() instanceof MigrationState.AwaitingReports it)
             return Optional.of(it.describe());
-        if (status.migration().isInDoubt() && status.pending().isEmpty())
+        if (status.migration().isInDoubt() && pending(status).isEmpty())
             return Optional.of("the hosts are being probed for it");
         if (unconfirmedFailures.containsKey(status.id()))
             return Optional.of(unconfirmedFailures.get(status.id()).describe());
