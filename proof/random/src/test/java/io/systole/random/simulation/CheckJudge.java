@@ -2,10 +2,12 @@ package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.HistoryEntry;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.FailedCheckNotes;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.model.StepNumber;
 import io.systole.simulated.SimulatedCluster;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// No option erases what a check has found: a VM whose service is down stays reported until it is restarted or cleaned up.
 final class CheckJudge {
@@ -48,6 +51,8 @@ final class CheckJudge {
             if (!child.children().isEmpty()) notice(child);
             if (element.is("lrm_resource") && isFailedCheck(child))
                 notice(element.id(), child.attribute("transition-key", ""));
+            if (element.is("lrm_resource") && isChangeCheck(child) && visited.add(child))
+                forgetUnnoted(element.id()::equals);
             if (element.is("primitive"))
                 child.children("nvpair")
                         .filter(it -> it.attribute("name", "").equals("systole-unhealthy"))
@@ -58,6 +63,13 @@ final class CheckJudge {
     private static boolean isFailedCheck(Element entry) {
         return entry.attribute("transition-key", "").matches("1020\\d{6}:.*")
                 && entry.attribute("rc-code", "").equals("1");
+    }
+
+    /// The probe after a parameter has changed replaces the record of a failed check.
+    private static boolean isChangeCheck(Element entry) {
+        return new HistoryEntry(entry.attributes()).note()
+                        instanceof StepNumber.Note.ChangeCheck(var question)
+                && question > 0;
     }
 
     private void notice(String vm, String evidence) {
@@ -72,13 +84,17 @@ final class CheckJudge {
         found.remove(vm);
     }
 
-    /// Until `systoled` has written its note, only the host's history has the failure. `docs/reference/vms.md` names this limit.
     void historyLost(NodeName host) {
+        forgetUnnoted(vm -> cluster.running().runs(vm, host));
+    }
+
+    /// Until `systoled` has written its note, only the host's history has the failure. `docs/reference/vms.md` names this limit.
+    private void forgetUnnoted(Predicate<String> isErased) {
         var noted =
                 FailedCheckNotes.noted(cluster.document()).stream()
                         .map(FailedCheck::resource)
                         .toList();
-        found.keySet().removeIf(vm -> cluster.running().runs(vm, host) && !noted.contains(vm));
+        found.keySet().removeIf(vm -> isErased.test(vm) && !noted.contains(vm));
     }
 
     void atRest() {

@@ -26,6 +26,9 @@ final class EventJudge {
     /// The calls of agents whose end has not been reported, as `start web n1`.
     private final Set<String> unreported = new HashSet<>();
 
+    /// The resources with a failed migration whose error may follow, even after they have been started again.
+    private final Set<String> unexplained = new HashSet<>();
+
     /// A migration is recorded before its agent is called. A new DC may queue several behind one that hangs.
     private final List<ClusterEvent.MigrationBegan> announced = new ArrayList<>();
 
@@ -89,10 +92,15 @@ final class EventJudge {
                     wasCalled(Task.PROMOTE, resource, host);
             case ClusterEvent.Demoted(var resource, var host) ->
                     wasCalled(Task.DEMOTE, resource, host);
-            case ClusterEvent.MigrationFailed(var resource, var source, _, _) ->
-                    wasCalled(Task.MIGRATE_TO, resource, source);
+            case ClusterEvent.MigrationFailed(var resource, var source, _, _) -> {
+                unexplained.add(resource);
+                yield wasCalled(Task.MIGRATE_TO, resource, source);
+            }
             case ClusterEvent.MigrationExplained(var resource, _) ->
-                    health.everFailed.contains(resource) || health.faulty.contains(resource);
+                    unexplained.remove(resource)
+                            && (health.everFailed.contains(resource)
+                                    || health.faulty.contains(resource)
+                                    || health.everFaulty.contains(resource));
             case ClusterEvent.ArrivalFailed(var resource, var host, _) ->
                     wasCalled(Task.MIGRATE_FROM, resource, host);
             case ClusterEvent.OperationFailed(var resource, var host, var task, _) ->
