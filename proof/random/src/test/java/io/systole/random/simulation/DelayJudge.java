@@ -144,13 +144,19 @@ final class DelayJudge {
                 && !health.unwatched.contains(vm);
     }
 
-    /// The migration may make room for the VM, or take another VM off storage that has failed.
+    /// The migration may make room for the VM, or take another VM off storage that has failed. A VM also waits for
+    /// as long as a dependency does that is down.
     private boolean mayNeed(String vm, AgentCall migration) {
         return layout.hasUtilization()
                 || layout.bound().containsAll(List.of(vm, migration.resource()))
                 || layout.disks().stream()
                         .anyMatch(it ->
                                 it.machine().equals(migration.resource())
-                                        && health.everFailed.contains(it.resource()));
+                                        && health.everFailed.contains(it.resource()))
+                || layout.dependencies().stream()
+                        .filter(it -> it.then().equals(vm))
+                        .map(Dependency::first)
+                        .anyMatch(it ->
+                                cluster.running().hosts(it).isEmpty() && mayNeed(it, migration));
     }
 }
