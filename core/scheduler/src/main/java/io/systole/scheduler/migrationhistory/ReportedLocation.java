@@ -85,7 +85,7 @@ final class ReportedLocation {
     private boolean hasCopy(Node host) {
         if (!RecordedPresence.of(entries(host)).isActive() && !isPending(host, Task.STOP))
             return false;
-        if (inferredPlace(host).isPresent()) return true;
+        if (isEnd(host)) return true;
         HistoryEntry last = HistoryOrder.newest(entries(host), this::isOneTime).orElse(null);
         if (last == null) return true;
         if (last.isPending()) return !last.task().equals(Task.STOP) || says(host, INCOMPLETE);
@@ -122,17 +122,15 @@ final class ReportedLocation {
         return Optional.of(waiting(sources.getFirst(), isDue ? sources : List.of()));
     }
 
-    /// A copy without a report can be the guest, unless it is a leftover by inference, or takes the guest for one.
+    /// A copy without a report may be the guest, unless the other end of its migration is reported to run.
     private Optional<MigrationConclusion> besideGuest() {
         List<Node> guests = saying(RUNNING).isEmpty() ? saying(PAUSED) : saying(RUNNING);
         if (guests.size() != 1) return Optional.empty();
         Node guest = guests.getFirst();
-        boolean outranksSilent = says(guest, RUNNING) && inferredPlace(guest).isPresent();
+        boolean outranksSilent = says(guest, RUNNING) && isEnd(guest);
         boolean isOnlyGuest =
                 copies.stream()
-                        .allMatch(it ->
-                                state(it).isPresent()
-                                        || (outranksSilent && inferredPlace(it).isPresent()));
+                        .allMatch(it -> state(it).isPresent() || (outranksSilent && isEnd(it)));
         // The stop of a copy without a report can wait for that report, if the guest is safe
         // meanwhile.
         boolean canWait = inferredPlace(guest).equals(Optional.of(Place.HERE)) && !areAllReported();
@@ -253,6 +251,14 @@ final class ReportedLocation {
         inferred.ifPresent(it -> places.putAll(it.places()));
         places.replaceAll((_, place) -> place == Place.HERE ? Place.NOT_HERE : place);
         return places;
+    }
+
+    /// Whether the host is an end of the uncertain migration. The inference gives no place to a source whose probe has failed.
+    private boolean isEnd(Node host) {
+        return inferredPlace(host).isPresent()
+                || (inferred.isPresent()
+                        && histories.migrations(vm.id()).stream()
+                                .anyMatch(it -> it.isDenied() && it.leaves(host.name().value())));
     }
 
     private Optional<Place> inferredPlace(Node host) {
