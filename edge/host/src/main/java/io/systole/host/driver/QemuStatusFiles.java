@@ -71,13 +71,11 @@ final class QemuStatusFiles {
     }
 
     private static Migration findMigration(Element status) {
+        // libvirt keeps the job of a failed post-copy migration until somebody resumes it.
+        if (status.attribute("reason", "").equals("post-copy failed")) return Migration.INCOMPLETE;
         if (asyncJob(status).equals("migration out")) return Migration.OUTGOING;
         return switch (status.attribute("state", "") + ": " + status.attribute("reason", "")) {
-            case "paused: migration",
-                    "paused: post-copy",
-                    "paused: post-copy failed",
-                    "running: post-copy failed" ->
-                    Migration.INCOMPLETE;
+            case "paused: migration", "paused: post-copy" -> Migration.INCOMPLETE;
             default -> Migration.NONE;
         };
     }

@@ -57,6 +57,7 @@ class QemuStatusFilesTest {
         "running, booted, migration out, OUTGOING",
         "paused, migration, migration out, OUTGOING",
         "paused, migration, migration in, INCOMPLETE",
+        "paused, post-copy failed, migration out, INCOMPLETE",
         "running, post-copy, migration in, NONE",
         "running, post-copy failed, migration in, INCOMPLETE"
     })
