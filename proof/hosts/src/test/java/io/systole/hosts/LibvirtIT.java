@@ -9,6 +9,7 @@ import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.Needs;
 import io.systole.hosts.cluster.RealHosts;
@@ -103,7 +104,7 @@ class LibvirtIT {
 
     @Test
     @Needs(SYSTEMD)
-    void eachHostSeesHowFarAMigrationIs() throws Exception {
+    void eachHostSeesHowFarAMigrationIsAndWhichDomainIsItsCopy() throws Exception {
         try (var cluster = ClusterSetup.textbook("xen1", "xen2").start()) {
             for (Host host : cluster.hosts()) host.run("start-libvirt");
             // The guest ignores a shutdown request, and a busy machine needs time to destroy it.
@@ -131,7 +132,48 @@ class LibvirtIT {
                 until("it is over", () -> observer.ask("progress").equals("{}"));
                 String attribute = "attrd_updater --query --all --name systole-migrations";
                 until("it is forgotten", () -> to.run(attribute).contains("value=\"\""));
+                try (var _ = Systoled.on(to)) {
+                    cleanUpBesideAPausedCopy(cluster, to, from);
+                }
             }
         }
+    }
+
+    /// No history shows a migration that was begun by hand, so after a clean-up the agents find the VM on both hosts.
+    private static void cleanUpBesideAPausedCopy(Cluster cluster, Host home, Host other) {
+        until(
+                "its host is checked",
+                () ->
+                        !home.run("attrd_updater --query --name systole-checks || true")
+                                .matches("(?s)|.*value=\"\".*"));
+        cluster.untilIdle();
+        var watch = cluster.watch();
+        home.run("virsh migrate-setspeed big 1");
+        home.start(
+                "virsh",
+                "migrate",
+                "--live",
+                "--unsafe",
+                "big",
+                "qemu+tcp://%s/system".formatted(other.name()));
+        until(
+                "the copy exists",
+                () -> other.attempt("virsh domstate --reason big").output().contains("migrating"));
+        home.run("crm_resource --refresh --resource big");
+        until(
+                "both hosts report",
+                () ->
+                        facts(home).contains("big domain sending")
+                                && facts(home).contains("big domain incomplete"));
+        cluster.untilIdle();
+        assertEquals(List.of(), watch.operations("stop", "big"));
+
+        home.run("virsh domjobabort big");
+        until("the other host is cleaned up", () -> !watch.operations("stop", "big").isEmpty());
+        until("the reports end", () -> facts(home).isEmpty());
+        cluster.untilIdle();
+        assertEquals("running", home.run("virsh domstate big"));
+        assertEquals(List.of(), watch.operations("start", "big"));
+        for (var stop : watch.operations("stop", "big")) assertEquals(other.name(), stop.host());
     }
 }
