@@ -181,13 +181,19 @@ public final class SimulatedCluster implements Cluster {
 
     /// Starts simulating the prechecks and the supervision of migrations.
     public void superviseMigrations() {
+        superviseMigrations(Policy.CONTINUITY);
+    }
+
+    /// @param policy by which the daemons plan, unless the CIB names one
+    public void superviseMigrations(Policy policy) {
         var started =
                 new SimulatedDaemons(
                         hosts(),
                         time,
                         agents,
                         this::document,
-                        (host, value) -> report(host, MigrationReport.ATTRIBUTE, value));
+                        (host, value) -> report(host, MigrationReport.ATTRIBUTE, value),
+                        policy);
         daemons = Optional.of(started);
         watch(started::changed);
         started.wake();

@@ -31,6 +31,7 @@ final class SimulatedDaemons {
     private final SimulatedAgents agents;
     private final Supplier<Element> document;
     private final BiConsumer<NodeName, String> reports;
+    private final Policy policy;
     private final Map<NodeName, Daemon> daemons = new HashMap<>();
 
     /// The final pause of each busy guest's last migration, which the hypervisors of all hosts share.
@@ -39,12 +40,15 @@ final class SimulatedDaemons {
     private boolean isTicking;
 
     /// @param reports sets the attribute with the reports of a host
+    /// @param policy by which the daemons plan, unless the CIB names one
     SimulatedDaemons(
             List<SimulatedHost> hosts,
             SimulatedTime time,
             SimulatedAgents agents,
             Supplier<Element> document,
-            BiConsumer<NodeName, String> reports) {
+            BiConsumer<NodeName, String> reports,
+            Policy policy) {
+        this.policy = policy;
         this.hosts = hosts;
         this.time = time;
         this.agents = agents;
@@ -82,7 +86,7 @@ final class SimulatedDaemons {
     }
 
     private Snapshot snapshot() {
-        return new Snapshot(document.get(), time.now(), named -> named.orElse(Policy.CONTINUITY));
+        return new Snapshot(document.get(), time.now(), named -> named.orElse(policy));
     }
 
     /// Returns the host's supervisor. Each boot gets a new one, because a daemon loses its memory with its host.

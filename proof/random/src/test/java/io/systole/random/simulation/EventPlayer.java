@@ -185,7 +185,7 @@ record EventPlayer(
 
     private void supervise() {
         health.isSupervised = true;
-        cluster.superviseMigrations();
+        cluster.superviseMigrations(health.policy);
         for (String vm : layout.machines())
             change(it -> ResourceSettings.changing(it, vm, resource -> withLongTimeout(resource)));
     }

@@ -1,6 +1,7 @@
 package io.systole.random.simulation;
 
 import io.systole.model.NodeName;
+import io.systole.model.Policy;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +24,9 @@ final class Health {
 
     /// Each migration there fails.
     final Set<Place> incompatible = new HashSet<>();
+
+    /// By which the scheduler and `systoled` plan. It lacks the behaviors in which a defect is planted.
+    Policy policy = Policy.CONTINUITY;
 
     /// Whether migrations take long, and `systoled` supervises them.
     boolean isSupervised;

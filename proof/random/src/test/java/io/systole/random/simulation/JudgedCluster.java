@@ -69,7 +69,6 @@ final class JudgedCluster {
     private Optional<Invariants> lastCheck = Optional.empty();
     private Element planned = Element.of("cib");
     private Instant plannedAt = Instant.EPOCH;
-    private Policy policy = Policy.CONTINUITY;
     private int transitionsAtRest;
     private int stepsInPlace;
 
@@ -282,7 +281,7 @@ final class JudgedCluster {
                 judgeAtRest();
             }
             case WAIT -> pass(Duration.ofMillis(Long.parseLong(event.text(0))));
-            case WITHOUT -> policy = policy.without(Behavior.valueOf(event.text(0)));
+            case WITHOUT -> health.policy = health.policy.without(Behavior.valueOf(event.text(0)));
             case FOLLOW_UP -> followUp();
             case EXPECT_CONTROL -> status.expectControl(event.text(0));
             case EXPECT_SERVICE -> status.expectService();
@@ -313,7 +312,8 @@ final class JudgedCluster {
 
     private Plan plan(Cib cib, Instant now, int transition) {
         var decision =
-                LiveScheduler.decide(cib, now, policy, transition, SchedulerCall.FEATURE_SET);
+                LiveScheduler.decide(
+                        cib, now, health.policy, transition, SchedulerCall.FEATURE_SET);
         if (decision.schedule().graph().steps().isEmpty())
             return new Plan(decision.graph(), Optional.empty());
         var found = Invariants.check(cib, now, decision.schedule());
