@@ -64,10 +64,11 @@ final class ColocationBlocking {
     /// Whether the dependent keeps running although its primary can't be started. Under `continuity` that holds for a migratable
     /// dependent that stays on its node, in two cases: the primary has not been running on that node, or the primary is blocked
     /// and stays where it is. In both cases the dependent loses nothing that it has now. Its start must then stay runnable,
-    /// because a running resource whose start can't run is stopped.
+    /// because a running resource whose start can't run is stopped. The same goes for a dependent that a hold keeps running.
     private boolean keepsRunningWithout(Resource dependent, Resource primary) {
-        return situation.inventory().policy().has(Behavior.KEEP_BESIDE_BLOCKED)
-                && dependent instanceof Primitive primitive
+        if (!situation.inventory().policy().has(Behavior.KEEP_BESIDE_BLOCKED)) return false;
+        if (assignment.holds().keepsRunning(dependent)) return true;
+        return dependent instanceof Primitive primitive
                 && primitive.isMigratable()
                 && (situation.of(primary).blocked()
                         || Collections.disjoint(
@@ -96,9 +97,7 @@ final class ColocationBlocking {
         boolean finishesMigration =
                 situation.of(primary).isLocationUncertain()
                         && situation.of(dependent).halfDone().isPresent();
-        if (finishesMigration
-                || assignment.holds().keepsRunning(dependent)
-                || keepsRunningWithout(dependent, primary)) return;
+        if (finishesMigration || keepsRunningWithout(dependent, primary)) return;
         for (Action action : draft.all(dependent, task)) {
             if (!action.isRunnable()) continue;
             action.setRunnable(false);
