@@ -156,7 +156,7 @@ final class ResourceTrace {
                 if (operation.hasSucceeded()) found(operation);
                 else if (operation.isPending()) return Optional.empty();
                 else if (!operation.saysStopped()) {
-                    if (operation.isRecurring()) ends.doubtCrash(host);
+                    if (operation.isRecurring() && !operation.saysAbsent()) ends.doubtCrash(host);
                 } else if (!mayMiss && !withoutDefinition.contains(host)) missed(operation);
                 return inferArrival(operation);
             }
