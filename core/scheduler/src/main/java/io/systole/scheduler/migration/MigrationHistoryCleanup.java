@@ -54,6 +54,8 @@ public final class MigrationHistoryCleanup {
                         // The meta-attribute for failed service checks is up to date.
                         && !activity.health().isNoteStale()
                         && activity.pending().isEmpty()
+                        // Afterwards a leftover could not be told from the VM.
+                        && activity.migrations().leftovers().isEmpty()
                         // No migration dictates the resource's node, and no target is in backoff.
                         && activity.requiredNode().isEmpty()
                         && activity.migrations().avoided().isEmpty();
