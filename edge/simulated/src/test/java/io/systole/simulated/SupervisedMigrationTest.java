@@ -109,6 +109,17 @@ class SupervisedMigrationTest {
         assertRecoversFromACrash();
     }
 
+    /// The report names the histories as they are, without the erased one. A host that joins loses its histories, too.
+    @Test
+    void aReportedCrashAbortsItWhileAnotherHostIsYetToProbeTheVm() {
+        cluster = cluster(DOCUMENT.replace("interval='10s'", "interval='1h'"), true);
+        cluster.facts().start(Duration.ofSeconds(1));
+        migrate();
+        cluster.cleanUp("small", N2);
+        pass(10);
+        assertRecoversSmall();
+    }
+
     private void assertRecoversFromACrash() {
         migrate();
         assertRecoversSmall();
