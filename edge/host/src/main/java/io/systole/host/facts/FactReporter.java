@@ -242,6 +242,7 @@ public final class FactReporter {
     public synchronized void inspected(
             List<String> running, List<PrecheckResult> findings, Instant at) {
         if (!running.equals(guests)) {
+            if (!running.containsAll(guests)) domainSchedule.skipPause();
             guests = running;
             domainSchedule.expectChanges(at);
             wakeUp.release();

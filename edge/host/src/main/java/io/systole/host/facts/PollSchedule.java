@@ -28,6 +28,11 @@ final class PollSchedule {
         isRequested = true;
     }
 
+    /// Lets the next poll begin without the pause that spares a slow host.
+    void skipPause() {
+        lastPollDuration = Duration.ZERO;
+    }
+
     /// Requests a poll after an event that others may follow.
     void expectChanges(Instant now) {
         eventAt = now;

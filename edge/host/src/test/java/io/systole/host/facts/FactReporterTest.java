@@ -60,6 +60,7 @@ class FactReporterTest implements TaskStatus {
     private Element document = parse(running.replace("FACTS", ""));
     private String domains = "ok";
     private int listings;
+    private int secondsToList;
     private FactReporter reporter = start();
 
     @Test
@@ -153,6 +154,17 @@ class FactReporterTest implements TaskStatus {
     }
 
     @Test
+    void aSlowListingDoesNotDelayTheOneForAMissedGuest() {
+        runHere();
+        secondsToList = 3;
+        listings = 0;
+        while (listings == 0) inspect("web");
+        domains = "ok";
+        inspect();
+        assertTrue(inCib.startsWith("web domain absent"), inCib);
+    }
+
+    @Test
     void aGuestIsAbsentOnlyOnceXenHasGivenUpItsReboot() {
         runHere();
         domains = listed(State.ENDED);
@@ -241,6 +253,7 @@ class FactReporterTest implements TaskStatus {
                 new PacemakerTools((_, command) -> run(command)),
                 _ -> {
                     listings++;
+                    now = now.plusSeconds(secondsToList);
                     return domains;
                 },
                 this::snapshot,
