@@ -76,6 +76,8 @@ class CrashBenchmark {
         return moments;
     }
 
+    /// Saves the hosts' logs under the scheduler's name, because both clusters would otherwise use one directory.
+    ///
     /// @return the mean downtime in seconds
     private static double play(Scheduler scheduler, Subject subject) throws IOException {
         String[] names = {"xen1", "xen2"};
@@ -109,6 +111,7 @@ class CrashBenchmark {
                     plain.getAverage(),
                     plain.getMin(),
                     plain.getMax());
+            cluster.save("CrashBenchmark-" + scheduler);
             assertEquals(List.of(), recorder.contradictions());
             return down.getAverage();
         } finally {
