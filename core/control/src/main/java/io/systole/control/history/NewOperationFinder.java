@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /// Finds the operations in a CIB that no earlier CIB has shown. After each DC election the hosts erase their histories and write
 /// them again, partly under other ids, so comparing two CIBs would report old operations as new.
@@ -42,9 +41,9 @@ public final class NewOperationFinder {
     /// `transition-magic` and its time, and does not include the id of its entry.
     private final Map<Kind, LinkedHashSet<String>> known = new HashMap<>();
 
-    /// The histories seen last, by the id of their host. The trees of consecutive CIBs share their unchanged elements, which
+    /// The state of each host as it was seen last, by its id. The trees of consecutive CIBs share their unchanged elements, which
     /// are skipped.
-    private final Map<String, List<Element>> lastSeen = new HashMap<>();
+    private final Map<String, Element> lastSeen = new HashMap<>();
 
     /// For each host, when the newest operation of the first CIB began, by that host's clock. An operation that ended earlier is not
     /// new, even if the first CIB did not show it.
@@ -66,11 +65,11 @@ public final class NewOperationFinder {
         var found = new ArrayList<PastOperation>();
         for (Element host :
                 document.children("status").flatMap(it -> it.children("node_state")).toList()) {
-            List<Element> histories = ResourceHistory.elementsIn(host);
-            List<Element> before =
-                    Objects.requireNonNullElse(lastSeen.put(host.id(), histories), List.of());
-            if (histories != before)
-                changed(before, histories).forEach(it -> addNew(host, it, found));
+            Element before = lastSeen.put(host.id(), host);
+            if (host == before) continue;
+            List<Element> earlier = before == null ? List.of() : ResourceHistory.elementsIn(before);
+            changed(earlier, ResourceHistory.elementsIn(host))
+                    .forEach(it -> addNew(host, it, found));
         }
         found.sort(ORDER);
         return found;

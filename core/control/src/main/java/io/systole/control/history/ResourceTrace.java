@@ -98,8 +98,7 @@ final class ResourceTrace {
     private boolean isKept(Presence presence) {
         return presences.keySet().stream()
                 .filter(host -> presences.get(host) == presence)
-                .map(stops::get)
-                .anyMatch(stop -> stop == null || stop.of() == Presence.RUNNING);
+                .anyMatch(host -> !stops.containsKey(host) || stoppedOn(host) == Presence.RUNNING);
     }
 
     /// Returns the present downtime. A resource that is lost with the source of its migration counts as down until it is found.
