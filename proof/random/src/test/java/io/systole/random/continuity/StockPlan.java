@@ -61,10 +61,13 @@ final class StockPlan {
                 && facts.primitives().stream().noneMatch(this::isMishandled);
     }
 
-    /// Whether it stops or demotes what a blocked or unmanaged resource must run with, on a host that stays. `continuity` never does.
+    /// Whether it stops or demotes what a blocked or unmanaged resource needs, on a host that stays. `continuity` never does.
     boolean takesFromUnmanaged() {
         for (Primitive user : facts.primitives()) {
             if (facts.of(user).managed() && !facts.of(user).blocked()) continue;
+            if (facts.runs(user)
+                    && new ResourceDependencies(facts).of(user).stream().anyMatch(this::breaks))
+                return true;
             for (Node node : facts.of(user).active())
                 for (Colocation rule : facts.constraints().thisWith(user))
                     if (rule.score().isInfinity()
@@ -72,6 +75,18 @@ final class StockPlan {
                             && takesAway(rule, node)) return true;
         }
         return false;
+    }
+
+    /// Whether the need is met now, and no longer after the stops on hosts that stay.
+    private boolean breaks(ResourceDependencies.Need need) {
+        List<Primitive> up = need.of().stream().filter(facts::isHealthy).toList();
+        return up.size() >= need.atLeast()
+                && up.stream().filter(it -> !isStoppedOnStayingHost(it)).count() < need.atLeast();
+    }
+
+    private boolean isStoppedOnStayingHost(Primitive resource) {
+        Node home = facts.home(resource).orElseThrow();
+        return !facts.situation().of(home).shuttingDown() && interrupts(resource, home);
     }
 
     private boolean takesAway(Colocation rule, Node node) {
