@@ -332,20 +332,21 @@ final class PlacedResources {
     /// Adds one entry for all instances of a cloned primitive.
     private void addInstances(PrimitiveDefinition primitive, String clone) {
         List<PrimitiveState> copies = observed.getOrDefault(primitive.id(), List.of());
-        List<NodeName> hosts =
-                copies.stream()
-                        .filter(copy -> !copy.failed())
-                        .flatMap(copy -> copy.nodes().stream())
-                        .filter(host -> !lost.contains(host))
-                        .distinct()
-                        .sorted(Comparator.comparing(NodeName::value, NaturalOrder.INSTANCE))
-                        .toList();
         // The clone has the best state of any instance. `State` lists the best first.
         State state =
                 copies.stream()
                         .map(copy -> state(copy, copy.nodes()))
                         .min(Comparator.naturalOrder())
                         .orElse(State.DOWN);
+        // Like any other resource, a clone that is unknown because of lost hosts is shown on them.
+        List<NodeName> hosts =
+                copies.stream()
+                        .filter(copy -> state == State.UNKNOWN || !copy.failed())
+                        .flatMap(copy -> copy.nodes().stream())
+                        .filter(host -> state == State.UNKNOWN || !lost.contains(host))
+                        .distinct()
+                        .sorted(Comparator.comparing(NodeName::value, NaturalOrder.INSTANCE))
+                        .toList();
         found.add(
                 new PlacedResource(
                         primitive.id(),
