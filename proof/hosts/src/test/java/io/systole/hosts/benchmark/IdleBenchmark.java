@@ -5,6 +5,7 @@ import static io.systole.hosts.cluster.Software.CURL;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
@@ -16,16 +17,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// What the package costs an idle host with 50 libvirt guests, and how long its commands take there. With `-Dsystole.former.package=FILE` an
-/// earlier package is measured afterwards, in the same cluster.
+/// earlier package is measured at the same time in a second cluster, because the machine's speed changes from minute to minute.
 @RealHosts({GUESTS, LIBVIRT, SYSTEMD, CURL})
 class IdleBenchmark {
-    private static final int GUEST_COUNT = 50;
+    private static final int GUEST_COUNT = Integer.getInteger("guests", 50);
     private static final int MINUTES = Integer.getInteger("minutes", 2);
     private static final String SYSTOLED = "pgrep -f '[j]ava .*-jar .*systole-operator.jar'";
     private static final String HELPER = "pgrep -f '[j]ava .*HelperMain serve'";
@@ -36,30 +40,42 @@ class IdleBenchmark {
 
     @Test
     @Timeout(24 * 60 * 60)
-    void besideAnEarlierPackage() throws IOException, InterruptedException {
+    void besideAnEarlierPackage() throws Exception {
+        Path own = Packages.systole();
+        String former = System.getProperty("systole.former.package", "");
+        if (former.isEmpty()) {
+            play("this package", own, new CountDownLatch(1));
+            return;
+        }
+        var ready = new CountDownLatch(2);
+        try (var beside = Executors.newSingleThreadExecutor()) {
+            var earlier =
+                    beside.submit(() -> {
+                        play("the earlier package", Path.of(former), ready);
+                        return former;
+                    });
+            play("this package", own, ready);
+            earlier.get();
+        }
+    }
+
+    /// @param ready counts the clusters whose guests are still starting
+    private static void play(String name, Path file, CountDownLatch ready)
+            throws IOException, InterruptedException {
         try (Cluster cluster =
-                ClusterSetup.of("xen1", "xen2")
-                        .withFencing()
-                        .withPackage(Packages.systole())
-                        .start()) {
-            Host host = cluster.host("xen1");
-            host.run("start-libvirt");
-            cluster.standby(cluster.host("xen2"));
-            cluster.host("xen2").run("start-libvirt");
+                ClusterSetup.of("xen1", "xen2").withFencing().withPackage(file).start()) {
+            cluster.hosts().forEach(it -> it.run("start-libvirt"));
+            // The guests run on the DC, whose daemon has the most work.
+            Host host = cluster.coordinator();
+            cluster.hosts().stream().filter(it -> it != host).forEach(cluster::standby);
             for (int first = 0; first < GUEST_COUNT; first += 10)
                 cluster.add(
-                        IntStream.range(first, first + 10)
+                        IntStream.range(first, Math.min(first + 10, GUEST_COUNT))
                                 .mapToObj(IdleBenchmark::guest)
                                 .toArray(ConfigurationPart[]::new));
-            measure("this package", host);
-            String former = System.getProperty("systole.former.package", "");
-            if (former.isEmpty()) return;
-            host.run("kill $(%s) $(%s); sleep 2".formatted(SYSTOLED, HELPER));
-            host.receive(Path.of(former), "/tmp/former.deb");
-            host.run(
-                    "dpkg-deb --extract /tmp/former.deb /tmp/former; cd /tmp/former/usr/lib/systole;"
-                            + " cp -a --remove-destination . /usr/lib/systole");
-            measure("the earlier package", host);
+            ready.countDown();
+            assertTrue(ready.await(15, TimeUnit.MINUTES), "the other cluster is not ready");
+            measure(name, host);
         }
     }
 
@@ -75,13 +91,13 @@ class IdleBenchmark {
     private static void measure(String name, Host host) throws InterruptedException {
         startDaemons(host);
         Thread.sleep(Duration.ofMinutes(2));
-        System.out.println(name);
         for (int minute = 1; minute <= MINUTES; minute++) {
             List<Double> before = seconds(host);
             Thread.sleep(Duration.ofMinutes(1));
             List<Double> after = seconds(host);
             System.out.printf(
-                    "  minute %d: systoled %.2f s, helper %.2f s, Pacemaker and Corosync %.2f s; %s MB resident%n",
+                    "%s, minute %d: systoled %.2f s, helper %.2f s, Pacemaker and Corosync %.2f s; %s MB resident%n",
+                    name,
                     minute,
                     after.get(0) - before.get(0),
                     after.get(1) - before.get(1),
@@ -91,10 +107,10 @@ class IdleBenchmark {
                                             .formatted(SYSTOLED, HELPER))
                             .strip());
         }
-        System.out.println("  programs in a minute: " + programsInAMinute(host));
+        System.out.println(name + ", programs in a minute: " + programsInAMinute(host));
         for (String line :
                 List.of("crm_mon -1", "systole status", "systole why vm1", "systole __names all"))
-            System.out.printf("  %-22s %s%n", line, median(host, line));
+            System.out.printf("%s, %-22s %s%n", name, line, median(host, line));
     }
 
     private static void startDaemons(Host host) {
