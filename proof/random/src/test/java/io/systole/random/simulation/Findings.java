@@ -5,20 +5,24 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 
-/// The findings of many runs. The first of each kind is printed as a reduced [Script], and saved in `target/findings`
-/// together with the input of its last plan.
+/// The findings of many runs. The first few of each kind are printed as reduced [Script]s, and saved in `target/findings`
+/// together with the input of their last plan.
 final class Findings {
     /// `-Dsystole.random.unreduced` saves the minutes that a reduction can take.
     private static final boolean REDUCES = !Boolean.getBoolean("systole.random.unreduced");
 
-    private final Set<String> kinds = new ConcurrentSkipListSet<>();
+    /// A frequent fault must not fill the run with reductions.
+    private static final int REPORTS_PER_KIND = 5;
 
+    private final Map<String, Integer> counts = new ConcurrentSkipListMap<>();
+
+    /// Each kind, with the number of its findings.
     List<String> kinds() {
-        return List.copyOf(kinds);
+        return counts.entrySet().stream().map(it -> it.getValue() + " × " + it.getKey()).toList();
     }
 
     /// @param script what has happened in the run
@@ -26,13 +30,13 @@ final class Findings {
         try {
             run.run();
         } catch (Finding finding) {
-            if (kinds.add(finding.kind()))
+            if (counts.merge(finding.kind(), 1, Integer::sum) <= REPORTS_PER_KIND)
                 report(name, finding, REDUCES ? finding.reduce(script.get()) : script.get());
             else
                 System.out.println(
                         name + ", again: " + finding.kind() + ": " + script.get().events());
         } catch (RuntimeException | AssertionError | StackOverflowError unexpected) {
-            if (kinds.add(unexpected.toString()))
+            if (counts.merge(unexpected.toString(), 1, Integer::sum) == 1)
                 System.out.printf("%s: %s%n%s%n", name, unexpected, script.get());
         }
     }
@@ -50,7 +54,8 @@ final class Findings {
             var directory =
                     Path.of(System.getProperty("systole.random.findings", "target/findings"));
             Files.createDirectories(directory);
-            Files.writeString(directory.resolve(name + ".txt"), script.toString());
+            Files.writeString(
+                    directory.resolve(name + ".txt"), "# " + finding.kind() + "\n" + script);
             Files.writeString(directory.resolve(name + ".xml"), finding.document());
         } catch (IOException unable) {
             throw new UncheckedIOException(unable);

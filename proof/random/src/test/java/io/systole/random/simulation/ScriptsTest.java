@@ -1,6 +1,7 @@
 package io.systole.random.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Plays each [Script] in `src/test/resources/scripts` before the judges of the random walk.
+/// Plays each [Script] in `src/test/resources/scripts` and `known-failures` before the judges of the random walk.
 class ScriptsTest {
     private static final Path SCRIPTS =
             Path.of(System.getProperty("systole.home", "../.."))
@@ -25,6 +26,17 @@ class ScriptsTest {
         try (var files = Files.list(SCRIPTS)) {
             return files.sorted()
                     .map(file -> dynamicTest(file.getFileName().toString(), () -> play(file)))
+                    .toList();
+        }
+    }
+
+    /// The first line of such a script is `# ` and the kind of its finding.
+    @TestFactory
+    List<DynamicTest> eachKnownFailureStillFails() throws IOException {
+        try (var files = Files.list(SCRIPTS.resolveSibling("known-failures"))) {
+            return files.filter(file -> file.toString().endsWith(".txt"))
+                    .sorted()
+                    .map(file -> dynamicTest(file.getFileName().toString(), () -> fail(file)))
                     .toList();
         }
     }
@@ -51,6 +63,16 @@ class ScriptsTest {
                                 + Files.readString(SCRIPTS.resolve(script + ".txt")));
         String kind = assertThrows(Finding.class, planted::play).kind();
         assertTrue(kind.contains(finding), kind);
+    }
+
+    private static void fail(Path file) throws IOException {
+        String text = Files.readString(file);
+        Finding finding =
+                assertThrows(
+                        Finding.class,
+                        Script.parse(text)::judge,
+                        file + " passes. If its cause is fixed, move it to scripts");
+        assertEquals(text.lines().findFirst().orElseThrow(), "# " + finding.kind());
     }
 
     private static void play(Path file) throws IOException {
