@@ -49,12 +49,13 @@ public final class PostponedRecoveries {
         // The first two cases. An unfinished migration is found by its stop on the source.
         for (PlannedAction sourceStop : plan.chosen())
             if (sourceStop.is(Task.STOP)
-                    && sourceStop.resource().orElse(null) instanceof Primitive dependant
-                    && targetOfUnfinished(dependant, plan, situation).orElse(null)
-                            instanceof Node target)
+                    && sourceStop.resource().orElse(null) instanceof Primitive dependant) {
+                Node target = targetOfUnfinished(dependant, plan, situation).orElse(null);
+                if (target == null) continue;
                 for (PlannedAction candidate : plan.chosen())
                     if (disturbsArrival(candidate, dependant, target, needs, restarts))
                         postponed.add(candidate);
+            }
         // The third case. A dependency that lacks quorum or its ticket must stop anyway.
         for (PlannedAction evidence : plan.actions())
             if (evidence.resource().orElse(null) instanceof Primitive dependant
