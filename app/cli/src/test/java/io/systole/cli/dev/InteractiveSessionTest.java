@@ -230,8 +230,8 @@ class InteractiveSessionTest {
     void aMigrationOfLibvirtIsAbortedForARecovery() throws InterruptedException {
         failDuringAMigration("VirtualDomain");
         assertSaid(
-                "vm1 could not migrate from kvm1 to kvm2: it was aborted for the repetition of the failed monitor of vm3.");
-        assertSaid("08:00:23  vm3 is started on kvm2.");
+                "vm1 could not migrate from kvm1 to kvm2: it was aborted for the recovery of vm3.");
+        assertSaid("08:00:13  vm3 is started on kvm2.");
     }
 
     private void failDuringAMigration(String agent) throws InterruptedException {

@@ -350,7 +350,7 @@ class ReportedAnswersTest {
     void aFailedProbeIsNotCalledAMigration() {
         assertReported(
                 "simulate third-party-vms --policy continuity --op-inject books_monitor_0@sub2=1 --why books",
-                "its probe failed on sub2",
+                "its probe or monitor failed on sub2",
                 "!migration");
     }
 
