@@ -144,8 +144,8 @@ class LibvirtIT {
         until(
                 "its host is checked",
                 () ->
-                        !home.run("attrd_updater --query --name systole-checks || true")
-                                .matches("(?s)|.*value=\"\".*"));
+                        home.run("attrd_updater --query --name systole-checks || true")
+                                .matches("(?s).*value=\"\\d.*"));
         cluster.untilIdle();
         var watch = cluster.watch();
         home.run("virsh migrate-setspeed big 1");

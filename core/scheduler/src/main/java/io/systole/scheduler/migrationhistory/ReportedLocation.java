@@ -32,7 +32,7 @@ import java.util.function.Function;
 /// |---|---|
 /// | one of several copies is being sent | wait; probe it each minute, which outdates the report of a daemon that hangs |
 /// | one copy runs, or is merely paused, and no other can be the guest | the others are leftovers |
-/// | all copies but one are incomplete | these are leftovers. If that one is said to be absent, it is probed first |
+/// | all copies but one are incomplete | these are leftovers. If that one is said to be absent, it is probed first; if it has no report, see the last row |
 /// | all copies are incomplete, and all other hosts have answered | all are leftovers, and the VM is started again |
 /// | a report is missing, and a copy would be stopped | wait up to 15 s; then the inference holds |
 ///
@@ -143,8 +143,10 @@ final class ReportedLocation {
         List<Node> others = copies.stream().filter(it -> !says(it, INCOMPLETE)).toList();
         if (others.size() != 1 || copies.size() < 2) return Optional.empty();
         Node other = others.getFirst();
-        return Optional.of(
-                says(other, ABSENT) ? waiting(other, others) : keeping(Optional.of(other)));
+        if (says(other, ABSENT)) return Optional.of(waiting(other, others));
+        // The other host may be about to report that it still sends the guest, which could then be
+        // complete by the time of the stop.
+        return untilReported().or(() -> Optional.of(keeping(Optional.of(other))));
     }
 
     /// A host that is lost, or has not been probed, may still be sending the guest.
