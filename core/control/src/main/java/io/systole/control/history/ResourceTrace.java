@@ -121,7 +121,7 @@ final class ResourceTrace {
         if (presenceOn(host).isUnconfirmed()) end(host, Cause.UNKNOWN, at);
     }
 
-    /// Processes the current report of a hypervisor, which can tell the guest from a paused copy.
+    /// Processes the current report of a hypervisor, which can distinguish the guest from a paused copy.
     void follow(NodeName host, DomainState state, Instant at) {
         if (state == DomainState.RUNNING) {
             migrations.answer(host, Source.STAYED);

@@ -54,7 +54,7 @@ public final class MigrationHistoryCleanup {
                         // The meta-attribute for failed service checks is up to date.
                         && !activity.health().isNoteStale()
                         && activity.pending().isEmpty()
-                        // Afterwards a leftover could not be told from the VM.
+                        // Afterwards a leftover would look like the VM.
                         && activity.migrations().leftovers().isEmpty()
                         // No migration dictates the resource's node, and no target is in backoff.
                         && activity.requiredNode().isEmpty()

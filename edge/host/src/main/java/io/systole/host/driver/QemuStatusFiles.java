@@ -71,7 +71,7 @@ final class QemuStatusFiles {
     }
 
     private static Migration findMigration(Element status) {
-        // libvirt keeps the job of a failed post-copy migration until somebody resumes it.
+        // libvirt keeps the job of a failed post-copy migration until it is resumed.
         if (status.attribute("reason", "").equals("post-copy failed")) return Migration.INCOMPLETE;
         if (asyncJob(status).equals("migration out")) return Migration.OUTGOING;
         return switch (status.attribute("state", "") + ": " + status.attribute("reason", "")) {
