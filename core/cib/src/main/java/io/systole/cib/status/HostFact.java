@@ -144,12 +144,18 @@ public sealed interface HostFact {
 
     /// Returns the facts in one `node_state`.
     static List<HostFact> in(Element nodeState) {
+        return parse(valueIn(nodeState));
+    }
+
+    /// Returns the attribute's value in one `node_state`; empty if there is none.
+    static String valueIn(Element nodeState) {
         return nodeState
                 .children("transient_attributes")
                 .flatMap(Element::selfAndDescendants)
                 .filter(it -> it.attribute("name", "").equals(ATTRIBUTE))
-                .flatMap(it -> parse(it.attribute("value", "")).stream())
-                .toList();
+                .map(it -> it.attribute("value", ""))
+                .findFirst()
+                .orElse("");
     }
 
     /// Parses the attribute. Skips unknown entries, because a later version may have written them.

@@ -11,16 +11,6 @@ public final class PublishedFacts {
 
     /// Returns the attribute's value; empty if there is none.
     public static String of(Element document, NodeName host) {
-        return CibValues.nodeState(document, host).map(PublishedFacts::in).orElse("");
-    }
-
-    public static String in(Element nodeState) {
-        return nodeState
-                .children("transient_attributes")
-                .flatMap(Element::selfAndDescendants)
-                .filter(pair -> pair.attribute("name", "").equals(HostFact.ATTRIBUTE))
-                .map(pair -> pair.attribute("value", ""))
-                .findFirst()
-                .orElse("");
+        return CibValues.nodeState(document, host).map(HostFact::valueIn).orElse("");
     }
 }

@@ -67,7 +67,7 @@ final class ResourceTraces {
         for (Element state :
                 document.children("status").flatMap(it -> it.children("node_state")).toList()) {
             var host = new NodeName(state.attribute("uname", state.id()));
-            String facts = PublishedFacts.in(state);
+            String facts = HostFact.valueIn(state);
             if (facts.equals(lastFacts.put(host, facts)) || lostHosts.containsKey(host)) continue;
             var domains =
                     HostFact.parse(facts).stream()
