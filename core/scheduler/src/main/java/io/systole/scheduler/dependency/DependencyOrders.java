@@ -39,7 +39,13 @@ final class DependencyOrders {
         var serving = new ServingInstances(situation, assignment);
         var handover = new InstanceHandover(situation, assignment);
         var rollingRestart =
-                new RollingRestart(planning.draft(), situation, assignment, serving, handover);
+                new RollingRestart(
+                        planning.draft(),
+                        situation,
+                        assignment,
+                        serving,
+                        handover,
+                        planning.drift());
         orders = new EventOrders(planning.draft(), situation);
         keptDuringMove = new KeptDuringMove(situation, planning.constraints(), assignment);
         replicas = new UsedReplicas(situation, assignment);

@@ -79,7 +79,7 @@ final class MinimumOrders {
                 if (reliesOnRunningInstances) awaitInstanceOnTarget(ordering, dependant);
                 else if (keptDuringMove.isKept(ordering, dependant.resource())) kept.add(dependant);
                 else behindGate.add(dependant);
-                if (!reliesOnRunningInstances || enoughStayUp(ordering)) continue;
+                if (!reliesOnRunningInstances || rollingRestart.isNeedless(ordering)) continue;
                 // Too few instances stay up, so those that move are restarted in turn, if that
                 // keeps the minimum up.
                 needsRollingRestart = true;
@@ -99,8 +99,35 @@ final class MinimumOrders {
         // The dependants wait until each `first` is complete, not only until it has begun.
         for (Event dependant : behindGate)
             for (Event first : ordering.firsts()) orders.awaitEnd(first, dependant);
+        if (ordering.force() == Force.MANDATORY && isOutageUnavoidable(ordering))
+            behindGate.forEach(dependant -> restartWithFirsts(ordering, dependant));
         for (Event dependant : kept)
             for (Event first : ordering.firsts()) orders.add(first, dependant, OrderFlag.PLAIN);
+    }
+
+    /// Whether the minimum is lost, or would be by any restart, because no further `first` gets a node. Otherwise
+    /// `NeededResources` holds the healthy ones until the others are up.
+    private boolean isOutageUnavoidable(Ordering.AtLeast ordering) {
+        int healthy = 0;
+        int placed = 0;
+        for (Event first : ordering.firsts()) {
+            List<Primitive> parts = first.resource().primitives();
+            if (parts.stream()
+                    .allMatch(it -> serving.isUp(it, first.task()) && !situation.of(it).failed()))
+                healthy++;
+            if (parts.stream().allMatch(it -> assignment.node(it).isPresent())) placed++;
+        }
+        return healthy < ordering.minimum() || placed <= ordering.minimum();
+    }
+
+    /// Restarts a running dependant if one of the running `firsts` restarts, as after a single dependency. The gate passes no
+    /// restart on. The boot of a `first` that is down is left to `RestartsAfterBoot`.
+    private void restartWithFirsts(Ordering.AtLeast ordering, Event dependant) {
+        if (!situation.of(dependant.resource()).isActive()) return;
+        for (Event first : ordering.firsts())
+            if (situation.of(first.resource()).isActive()
+                    && assignment.location(first.resource()).isPresent())
+                orders.add(first, dependant, OrderFlag.PLAIN, OrderFlag.PULLS_THEN);
     }
 
     /// Whether the resource changes its node, and can't migrate live.
@@ -145,13 +172,9 @@ final class MinimumOrders {
     /// otherwise all instances.
     ServedBy servedBy(Ordering.AtLeast ordering, Primitive user) {
         if (assignment.node(user).isEmpty()) return ServedBy.NOTHING;
-        return enoughStayUp(ordering) || rollingRestart.meetsMinimum(ordering)
+        return rollingRestart.isNeedless(ordering) || rollingRestart.meetsMinimum(ordering)
                 ? ServedBy.OTHER_NODES
                 : ServedBy.ALL;
-    }
-
-    private boolean enoughStayUp(Ordering.AtLeast ordering) {
-        return serving.countStayingUp(ordering) >= ordering.minimum();
     }
 
     /// Whether `on-move=keep` lets the dependant keep running.

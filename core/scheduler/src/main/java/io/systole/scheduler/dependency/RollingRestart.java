@@ -3,6 +3,7 @@ package io.systole.scheduler.dependency;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Ordering;
 import io.systole.scheduler.constraint.Ordering.Event;
+import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.ServingInstances;
@@ -16,14 +17,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Staggers restarts for an ordering constraint that needs a minimum of its `first` resources, under the `continuity` policy. If
-/// too few of these resources stay up, the ones that move by stop and start do so one after another. So the minimum is up at any
+/// too few of these resources stay up, the *movers* take turns: those that move by stop and start, or restart for a changed definition. So the minimum is up at any
 /// time.
 record RollingRestart(
         PlanDraft draft,
         Situation situation,
         Assignment assignment,
         ServingInstances serving,
-        InstanceHandover handover) {
+        InstanceHandover handover,
+        Drift drift) {
+    /// Whether the minimum is up all the time, even without staggered restarts.
+    boolean isNeedless(Ordering.AtLeast ordering) {
+        return spare(ordering, /* movers= */ List.of()) >= 0;
+    }
+
     /// Whether staggered restarts keep the minimum up all the time.
     boolean meetsMinimum(Ordering.AtLeast ordering) {
         return spare(ordering, movers(ordering)) > 0;
@@ -45,10 +52,19 @@ record RollingRestart(
 
     /// Returns how many of the resources may be down at the same time.
     private int spare(Ordering.AtLeast ordering, List<Resource> movers) {
-        return serving.countStayingUp(ordering) + movers.size() - ordering.minimum();
+        int stayingUp = (int) ordering.firsts().stream().filter(this::staysUp).count();
+        return stayingUp + movers.size() - ordering.minimum();
     }
 
-    /// Returns the ordering's `first` resources that move by stop and start, and can be staggered.
+    private boolean staysUp(Event first) {
+        return serving.staysUp(first.resource(), first.task()) && !isRedefined(first.resource());
+    }
+
+    private boolean isRedefined(Resource resource) {
+        return resource.primitives().stream().anyMatch(drift::isRedefined);
+    }
+
+    /// Returns the ordering's `first` resources that are movers, and can be staggered.
     private List<Resource> movers(Ordering.AtLeast ordering) {
         var movers = new ArrayList<Resource>();
         for (Event first : ordering.firsts())
@@ -57,13 +73,14 @@ record RollingRestart(
         return movers;
     }
 
-    /// Whether the resource is healthy, and moves by stop and start without waiting for other instances.
+    /// Whether the resource is healthy, and is stopped and started without waiting for other instances.
     private boolean movesAlone(Resource resource) {
-        if (resource instanceof Clone || serving.staysUp(resource, Task.START)) return false;
+        if (resource instanceof Clone || staysUp(new Event(resource, Task.START))) return false;
         var active = situation.of(resource).active();
         var to = assignment.location(resource);
-        boolean moves = active.size() == 1 && to.isPresent() && to.get() != active.getFirst();
-        if (!moves || !assignment.of(active.getFirst()).isClean()) return false;
+        if (active.size() != 1 || to.isEmpty()) return false;
+        boolean restarts = to.get() != active.getFirst() || isRedefined(resource);
+        if (!restarts || !assignment.of(active.getFirst()).isClean()) return false;
         boolean isHealthy =
                 resource.primitives().stream()
                         .map(situation::of)

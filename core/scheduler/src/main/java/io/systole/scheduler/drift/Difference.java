@@ -1,6 +1,7 @@
 package io.systole.scheduler.drift;
 
 import io.systole.model.Interval;
+import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -10,6 +11,25 @@ import java.util.Optional;
 /// A difference between a running resource and its configuration, expressed as the action that resolves it.
 public sealed interface Difference {
     Primitive resource();
+
+    /// Whether the resource must be stopped or restarted.
+    default boolean interrupts() {
+        return switch (this) {
+            case AgentChanged _, Replaced _, StopNeeded _ -> true;
+            // For any other task, only a recurring operation is run again.
+            case RestartNeeded it -> it.task().equals(Task.START);
+            case CleanUp _,
+                    ReloadNeeded _,
+                    CheckNeeded _,
+                    Inconclusive _,
+                    Reschedule _,
+                    Cancel _,
+                    FailedConfirmation _,
+                    ClearFailures _,
+                    Unfence _ ->
+                    false;
+        };
+    }
 
     /// A different agent is configured: the resource must stop there and can't migrate.
     record AgentChanged(Primitive resource, Node node) implements Difference {}

@@ -29,6 +29,7 @@ public final class Drift {
     private final List<DeferredComparison> deferredComparisons;
     private final Set<Resource> agentChanged;
     private final Set<Resource> replaced = new HashSet<>();
+    private final Set<Resource> redefined = new HashSet<>();
     private final Set<Resource> awaitingChangeMonitor = new HashSet<>();
 
     private Drift(
@@ -44,6 +45,7 @@ public final class Drift {
             if (difference instanceof Difference.Replaced
                     || difference instanceof Difference.Inconclusive)
                 replaced.add(difference.resource());
+            if (difference.interrupts()) redefined.add(difference.resource());
             if (difference instanceof Difference.CheckNeeded)
                 awaitingChangeMonitor.add(difference.resource());
         }
@@ -74,6 +76,11 @@ public final class Drift {
     /// not rule that out. Such a resource can't migrate.
     public boolean isReplaced(Primitive resource) {
         return replaced.contains(resource);
+    }
+
+    /// Whether a change of the resource's definition calls for a restart or a stop.
+    public boolean isRedefined(Primitive resource) {
+        return redefined.contains(resource);
     }
 
     /// Whether the resource has `on-change=keep`, and a monitor has yet to test whether it runs with its changed

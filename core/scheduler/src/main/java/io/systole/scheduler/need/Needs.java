@@ -7,6 +7,7 @@ import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.constraint.OnMove;
 import io.systole.scheduler.constraint.Ordering;
 import io.systole.scheduler.constraint.Ordering.Event;
+import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Primitive;
@@ -65,6 +66,23 @@ public final class Needs {
     /// Returns the needs of the primitive, including those of its *lineage*: the group or clone that it belongs to.
     public List<Need> of(Primitive dependant) {
         return cache.computeIfAbsent(dependant, this::find);
+    }
+
+    /// Returns the dependencies whose boot restarts the primitive. Only orderings count, and of these neither those after
+    /// bundles nor those that involve the promoted role.
+    public List<BootDependency> bootDependenciesOf(Primitive dependant) {
+        var found = new ArrayList<BootDependency>();
+        for (Need need : of(dependant))
+            if (need.kind() == Need.Kind.ORDERING && !need.promoted() && !need.whenPromoted())
+                found.add(new BootDependency(List.of(need.resource()), /* minimum= */ 1));
+        for (Ordering.AtLeast order : minimumOrderingsOf(dependant))
+            if (order.firsts().stream().noneMatch(Needs::promotes))
+                found.add(
+                        new BootDependency(
+                                order.firsts().stream().map(Event::resource).toList(),
+                                order.minimum()));
+        found.removeIf(it -> it.members().stream().anyMatch(Bundle.class::isInstance));
+        return found;
     }
 
     private List<Need> find(Primitive dependant) {

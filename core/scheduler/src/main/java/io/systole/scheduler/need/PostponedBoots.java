@@ -1,6 +1,5 @@
 package io.systole.scheduler.need;
 
-import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -9,6 +8,7 @@ import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -22,8 +22,7 @@ import java.util.function.Predicate;
 public final class PostponedBoots {
     private PostponedBoots() {}
 
-    /// Returns the primitives whose start must wait. In the code, a need that `restartsAfterBoot` is an ordering such as
-    /// web's after db, and `down` gives the primitives that would have to boot for it.
+    /// Returns the primitives whose start must wait.
     ///
     /// @param isProbed whether the plan has a probe of the resource
     /// @param isStopped whether the plan stops the resource on that node anyway
@@ -41,12 +40,13 @@ public final class PostponedBoots {
             // The second case: a dependency that seems to be down is still being probed. Its boot
             // waits only for the sake of a healthy dependant that the plan would not stop anyway.
             if (situation.of(dependant).failed()) continue;
-            for (Need need : needs.of(dependant))
-                if (need.restartsAfterBoot()
-                        && need.down(situation).stream().anyMatch(isProbed)
+            for (BootDependency dependency : needs.bootDependenciesOf(dependant)) {
+                List<Primitive> down = dependency.down(situation);
+                if (down.stream().anyMatch(isProbed)
                         && !isStopped.test(
                                 dependant, situation.currentNode(dependant).orElseThrow()))
-                    postponed.addAll(need.down(situation));
+                    postponed.addAll(down);
+            }
         }
         postponeDependencies(situation, needs, notStoppable, postponed);
         return postponed;
@@ -61,15 +61,12 @@ public final class PostponedBoots {
             Set<Primitive> postponed) {
         var seen = new HashSet<>(notStoppable);
         while (!notStoppable.isEmpty())
-            for (Need need : needs.of(notStoppable.poll())) {
-                if (!need.restartsAfterBoot()) continue;
-                // While any instance of a clone runs, the start of another is no boot, and `down`
-                // is empty.
+            for (BootDependency dependency : needs.bootDependenciesOf(notStoppable.poll())) {
                 postponed.addAll(
-                        need.resource() instanceof Clone
-                                ? need.down(situation)
-                                : need.resource().primitives());
-                for (Primitive part : need.resource().primitives())
+                        dependency.isRedundant()
+                                ? dependency.down(situation)
+                                : dependency.primitives());
+                for (Primitive part : dependency.primitives())
                     if (situation.of(part).isActive() && seen.add(part)) notStoppable.add(part);
             }
     }

@@ -3,7 +3,6 @@ package io.systole.scheduler.need;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
-import io.systole.scheduler.constraint.Ordering;
 import io.systole.scheduler.constraint.Ordering.Event;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
@@ -137,12 +136,6 @@ public final class ServingInstances {
         boolean stays = activity.active().equals(List.of(to.get()));
         boolean leavesLive = primitive.isMigratable() && activity.migratable();
         return stays || leavesLive;
-    }
-
-    /// Returns how many of the ordering's first resources are up throughout the transition.
-    public int countStayingUp(Ordering.AtLeast ordering) {
-        return (int)
-                ordering.firsts().stream().filter(it -> staysUp(it.resource(), it.task())).count();
     }
 
     /// Whether the primitive runs now, and is promoted if `task` is a promotion or demotion.

@@ -1,7 +1,6 @@
 package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
-import io.systole.model.Task;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.constraint.TicketEffect;
@@ -37,15 +36,13 @@ final class DirectCauses {
     private final ActionPlan plan;
     private final PlanEffects effects;
     private final Constraints constraints;
+    private final Drift drift;
 
     /// The resources that a lost ticket bans from all nodes.
     private final Set<Resource> banned = new HashSet<>();
 
     /// The resources that are banned from a usable node, because a cheaper plan gives their place to another resource.
     private final Set<Resource> displaced = new HashSet<>();
-
-    /// The resources whose changed definition calls for a restart or stop. That is the cause only if they keep their node.
-    private final Set<Resource> changed = new HashSet<>();
 
     /// The resources with a new agent, or with parameters that name another guest. That is the cause even if they move.
     private final Set<Resource> replaced = new HashSet<>();
@@ -55,32 +52,17 @@ final class DirectCauses {
         this.assignment = effects.assignment;
         this.plan = effects.plan;
         this.effects = effects;
+        this.drift = drift;
         this.constraints = constraintIndex.all();
         for (TicketEffect effect : constraintIndex.all().ticketEffects())
             if (effect instanceof TicketEffect.Ban(var resource, _)) banned.add(resource);
         for (Holds.Ban ban : assignment.holds().bans())
             if (ban.reason() instanceof BanReason.Displaced && assignment.of(ban.node()).isUsable())
                 displaced.add(ban.resource());
-        for (Difference difference : drift.differences()) {
-            switch (difference) {
-                case Difference.AgentChanged(var resource, _) -> replaced.add(resource);
-                case Difference.Replaced(var resource, _) -> replaced.add(resource);
-                case Difference.RestartNeeded(var resource, var task, _) -> {
-                    // For any other task, only a recurring operation is run again.
-                    if (task.equals(Task.START)) changed.add(resource);
-                }
-                case Difference.StopNeeded(var resource, _) -> changed.add(resource);
-                case Difference.CleanUp _,
-                        Difference.ReloadNeeded _,
-                        Difference.CheckNeeded _,
-                        Difference.Inconclusive _,
-                        Difference.Reschedule _,
-                        Difference.Cancel _,
-                        Difference.FailedConfirmation _,
-                        Difference.ClearFailures _,
-                        Difference.Unfence _ -> {}
-            }
-        }
+        for (Difference difference : drift.differences())
+            if (difference instanceof Difference.AgentChanged
+                    || difference instanceof Difference.Replaced)
+                replaced.add(difference.resource());
     }
 
     /// Returns the cause to report if no direct cause is found, neither in the resource nor in its dependencies. It is also
@@ -193,17 +175,17 @@ final class DirectCauses {
                 && assignment.node(resource).filter(node -> node != home).isPresent();
     }
 
-    /// Whether a changed definition is the cause: the resource is [#replaced], or it is [#changed] and keeps its node.
+    /// Whether a changed definition is the cause: the resource is [#replaced], or it is redefined and keeps its node.
     private boolean isInterruptedByChange(Primitive resource) {
         boolean stays =
                 plan.moves().get(resource.index()) instanceof MoveKind.None
                         && assignment.node(resource).isPresent();
-        return (stays && changed.contains(resource)) || replaced.contains(resource);
+        return (stays && drift.isRedefined(resource)) || replaced.contains(resource);
     }
 
     /// Whether a change of the resource's definition calls for a restart or a stop.
     boolean isRedefined(Primitive resource) {
-        return changed.contains(resource) || replaced.contains(resource);
+        return drift.isRedefined(resource);
     }
 
     private boolean migratesLive(Primitive resource) {

@@ -5,7 +5,7 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.need.Need;
+import io.systole.scheduler.need.BootDependency;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.need.PostponedBoots;
 import io.systole.scheduler.placement.Assignment;
@@ -28,8 +28,7 @@ import java.util.Set;
 /// ```
 ///
 /// The dependant's stop comes first, because after the boot no later plan could see that a restart is still due. The dependant
-/// keeps running for as long as one of its dependencies can't start. For a clone, only the start of the first instance counts as
-/// a boot.
+/// keeps running for as long as one of its dependencies can't start. [BootDependency] defines the boot of a clone or a set.
 public final class RestartsAfterBoot {
     private final PlanDraft draft;
     private final Situation situation;
@@ -92,24 +91,19 @@ public final class RestartsAfterBoot {
                 && !assignment.holds().keepsRunning(dependant);
     }
 
-    /// Returns the starts of the resource's dependencies that are down, or none if one of them stays down. Only
-    /// dependencies by an ordering count, and of these neither bundles nor those that involve the promoted role.
+    /// Returns the starts of the resource's dependencies that are down, or none if one of them stays down.
     private List<Action> boots(Primitive dependant) {
         var boots = new ArrayList<Action>();
-        for (Need need : needs.of(dependant)) {
-            if (!need.restartsAfterBoot()) continue;
-            List<Primitive> down = need.down(situation);
-            var starts =
-                    down.stream()
-                            .flatMap(it -> draft.all(it, Task.START).stream())
-                            .filter(this::isBoot)
-                            .toList();
-            // One instance brings a clone up; anything else needs all its members.
-            int needed = need.resource() instanceof Clone ? Math.min(1, down.size()) : down.size();
-            if (starts.size() < needed) return List.of();
-            boots.addAll(starts);
+        for (BootDependency dependency : needs.bootDependenciesOf(dependant)) {
+            if (!dependency.isUpWith(it -> situation.of(it).isActive() || !bootsOf(it).isEmpty()))
+                return List.of();
+            for (Primitive down : dependency.down(situation)) boots.addAll(bootsOf(down));
         }
         return boots;
+    }
+
+    private List<Action> bootsOf(Primitive resource) {
+        return draft.all(resource, Task.START).stream().filter(this::isBoot).toList();
     }
 
     private boolean isProbed(Primitive resource) {

@@ -9,19 +9,38 @@ import java.util.stream.Stream;
 ///
 /// @param restarts the ordering is symmetrical, so a new boot of `first` restarts `then`
 record Dependency(String first, String then, boolean restarts) {
+    /// An ordering after a clone, or after a set with `require-all=false`: `then` needs any one of these primitives, anywhere.
+    record OnAny(List<String> firsts, String then) {
+        /// Those that are mandatory, and need no promotion.
+        static List<OnAny> in(Element document) {
+            var found = new ArrayList<OnAny>();
+            for (Element order : mandatoryOrders(document)) {
+                List<Element> sets = order.children();
+                if (!sets.isEmpty() && sets.getFirst().attribute("require-all", "").equals("false"))
+                    for (String then : ids(sets.getLast(), "resource_ref"))
+                        found.add(new OnAny(ids(sets.getFirst(), "resource_ref"), then));
+                if (order.attribute("first-action", "start").equals("start")
+                        && order.attribute("symmetrical", "true").equals("true"))
+                    for (Element clone : tops(document).filter(it -> it.is("clone")).toList())
+                        if (clone.id().equals(order.attribute("first", "")))
+                            for (String then : singles(document, order.attribute("then", "")))
+                                found.add(new OnAny(ids(clone, "primitive"), then));
+            }
+            return found;
+        }
+    }
+
     /// Also those between the members of a group. Sets and clones are left out.
     static List<Dependency> in(Element document) {
         var found = new ArrayList<Dependency>();
-        for (Element order :
-                document.selfAndDescendants().filter(it -> it.is("rsc_order")).toList())
-            if (order.attribute("kind", "Mandatory").equals("Mandatory"))
-                for (String first : singles(document, order.attribute("first", "")))
-                    for (String then : singles(document, order.attribute("then", "")))
-                        found.add(
-                                new Dependency(
-                                        first,
-                                        then,
-                                        order.attribute("symmetrical", "true").equals("true")));
+        for (Element order : mandatoryOrders(document))
+            for (String first : singles(document, order.attribute("first", "")))
+                for (String then : singles(document, order.attribute("then", "")))
+                    found.add(
+                            new Dependency(
+                                    first,
+                                    then,
+                                    order.attribute("symmetrical", "true").equals("true")));
         for (Element group : tops(document).filter(it -> it.is("group")).toList()) {
             List<String> members = singles(document, group.id());
             for (int i = 1; i < members.size(); i++)
@@ -30,13 +49,22 @@ record Dependency(String first, String then, boolean restarts) {
         return found;
     }
 
+    private static List<Element> mandatoryOrders(Element document) {
+        return document.selfAndDescendants()
+                .filter(it -> it.is("rsc_order"))
+                .filter(it -> it.attribute("kind", "Mandatory").equals("Mandatory"))
+                .toList();
+    }
+
     private static List<String> singles(Element document, String id) {
         return tops(document)
                 .filter(it -> it.id().equals(id) && !it.is("clone"))
-                .flatMap(Element::selfAndDescendants)
-                .filter(it -> it.is("primitive"))
-                .map(Element::id)
+                .flatMap(it -> ids(it, "primitive").stream())
                 .toList();
+    }
+
+    private static List<String> ids(Element parent, String name) {
+        return parent.selfAndDescendants().filter(it -> it.is(name)).map(Element::id).toList();
     }
 
     private static Stream<Element> tops(Element document) {

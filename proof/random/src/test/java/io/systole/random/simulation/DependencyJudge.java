@@ -1,11 +1,16 @@
 package io.systole.random.simulation;
 
+import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -20,6 +25,15 @@ final class DependencyJudge {
 
     /// The dependants that have outlived a boot of their dependency.
     private final Map<String, String> outdated = new TreeMap<>();
+
+    /// The clones and sets of which nothing runs.
+    private final Set<Dependency.OnAny> down = new HashSet<>();
+
+    /// Where their primitives have run, until a stop or the loss of the host. The cluster may not know yet of a crash there.
+    private final Set<Health.Place> believed = new HashSet<>();
+
+    /// The stops that have been called, and have yet to take effect.
+    private final Set<Health.Place> stopping = new HashSet<>();
 
     DependencyJudge(
             SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
@@ -40,14 +54,35 @@ final class DependencyJudge {
         }
         booted.forEach(outdated::remove);
         for (Dependency it : layout.dependencies())
-            if (it.restarts()
-                    && booted.contains(it.first())
-                    && runs(it.then())
-                    && !health.hasUnmanaged
-                    && health.unclean.isEmpty()) outdated.put(it.then(), it.first());
+            if (it.restarts() && booted.contains(it.first())) noteBoot(it.first(), it.then());
+        for (Health.Place it : List.copyOf(stopping))
+            if (!cluster.running().runs(it.resource(), it.host())) {
+                stopping.remove(it);
+                believed.remove(it);
+            }
+        believed.removeIf(it -> !cluster.host(it.host()).isUp());
+        layout.redundantDependencies().forEach(this::update);
+        for (Dependency.OnAny it : layout.redundantDependencies())
+            for (String first : it.firsts())
+                for (NodeName host : cluster.running().hosts(first))
+                    believed.add(new Health.Place(first, host));
     }
 
-    void called(AgentCall call) {
+    private void update(Dependency.OnAny dependency) {
+        Optional<String> first = dependency.firsts().stream().filter(this::runs).findFirst();
+        if (first.isEmpty()) down.add(dependency);
+        else if (down.remove(dependency)
+                && believed.stream().noneMatch(it -> dependency.firsts().contains(it.resource())))
+            noteBoot(first.get(), dependency.then());
+    }
+
+    private void noteBoot(String first, String then) {
+        if (runs(then) && !health.hasUnmanaged && health.unclean.isEmpty())
+            outdated.put(then, first);
+    }
+
+    void called(AgentCall call, NodeName host) {
+        if (call.is(Task.STOP)) stopping.add(new Health.Place(call.resource(), host));
         if (!call.is(Task.START) || runs(call.resource())) return;
         for (Dependency it : layout.dependencies())
             if (it.then().equals(call.resource())
@@ -68,7 +103,8 @@ final class DependencyJudge {
 
     private boolean canStart(String resource) {
         return layout.dependencies().stream()
-                .allMatch(it -> !it.then().equals(resource) || runs(it.first()));
+                        .allMatch(it -> !it.then().equals(resource) || runs(it.first()))
+                && down.stream().noneMatch(it -> it.then().equals(resource));
     }
 
     private boolean runs(String resource) {

@@ -338,7 +338,7 @@ final class JudgedCluster {
         events.called(call, host);
         timeline.called(call, host);
         dependencies.update();
-        dependencies.called(call);
+        dependencies.called(call, host);
         delays.called(call);
         crashes.called(call);
         if (call.is(Task.START)) health.unawaited.remove(resource);

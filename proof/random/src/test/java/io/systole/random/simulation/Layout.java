@@ -29,6 +29,7 @@ record Layout(
         List<String> staying,
         List<Disk> disks,
         List<Dependency> dependencies,
+        List<Dependency.OnAny> redundantDependencies,
         boolean hasUtilization,
         boolean blocksOnFailure) {
 
@@ -72,6 +73,7 @@ record Layout(
                 ids(singles, it -> has(it, "on-drain", "stay")),
                 disks,
                 Dependency.in(document),
+                Dependency.OnAny.in(document),
                 !all(document, "utilization").isEmpty(),
                 all(document, "op").stream()
                         .anyMatch(it -> it.attribute("on-fail", "").equals("block")));

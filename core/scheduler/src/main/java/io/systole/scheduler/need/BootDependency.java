@@ -1,0 +1,40 @@
+package io.systole.scheduler.need;
+
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.situation.Situation;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// A dependency that restarts its dependant when it *boots*: when it comes up after having been down. It is one resource, or a
+/// set with `require-all=false`, and is up while a minimum of its members is. A clone is up while any instance runs.
+public record BootDependency(List<Resource> members, int minimum) {
+
+    public List<Primitive> primitives() {
+        return members.stream().flatMap(it -> it.primitives().stream()).toList();
+    }
+
+    /// Whether the dependency may stay up while one of its primitives is down.
+    public boolean isRedundant() {
+        return members.size() > minimum || members.stream().anyMatch(Clone.class::isInstance);
+    }
+
+    /// Whether the dependency is up if these primitives are.
+    public boolean isUpWith(Predicate<Primitive> isUp) {
+        int up = 0;
+        for (Resource member : members) {
+            var parts = member.primitives().stream();
+            if (member instanceof Clone ? parts.anyMatch(isUp) : parts.allMatch(isUp)) up++;
+        }
+        return up >= minimum;
+    }
+
+    /// Returns the primitives whose start would be a part of a boot. There are none while the dependency is up.
+    public List<Primitive> down(Situation situation) {
+        Predicate<Primitive> isActive = it -> situation.of(it).isActive();
+        return isUpWith(isActive)
+                ? List.of()
+                : primitives().stream().filter(isActive.negate()).toList();
+    }
+}
