@@ -32,12 +32,15 @@ final class DelayJudge {
 
     private static final Duration MEMORY = Duration.ofHours(1);
 
+    private static final Duration REPORT_DELAY = Duration.ofSeconds(2);
+
     private final SimulatedCluster cluster;
     private final Layout layout;
     private final Health health;
     private final Consumer<String> broken;
     private final Map<String, Duration> delays = new HashMap<>();
     private final Map<String, List<Instant>> starts = new HashMap<>();
+    private final Map<String, Instant> deathsInMigration = new HashMap<>();
 
     /// The drained hosts that were up at the last look.
     private List<NodeName> drained = List.of();
@@ -57,8 +60,17 @@ final class DelayJudge {
     void before(Event event) {
         if (event.kind() != Event.Kind.WAIT && event.kind() != Event.Kind.SETTLE) reset();
         // A clean-up cancels the monitors, so a crash that they have yet to report goes unnoticed.
-        if (event.kind() == Event.Kind.CLEAN_UP && awaitsMonitor(event.text(0)))
+        if (event.kind() == Event.Kind.CLEAN_UP
+                && (awaitsMonitor(event.text(0)) || hasJustDiedInMigration(event.text(0))))
             health.unwatched.add(event.text(0));
+        if (event.kind() == Event.Kind.CRASH && cluster.migrations().containsKey(event.text(0)))
+            deathsInMigration.put(event.text(0), cluster.now());
+    }
+
+    /// A migrating VM has no monitor. Only its failed `migrate_to` shows the crash, and `systoled` has yet to report why.
+    private boolean hasJustDiedInMigration(String vm) {
+        Instant death = deathsInMigration.get(vm);
+        return death != null && cluster.now().isBefore(death.plus(REPORT_DELAY));
     }
 
     private boolean awaitsMonitor(String vm) {

@@ -33,9 +33,10 @@ class ScriptsTest {
     /// The first line of such a script is `# ` and the kind of its finding.
     @TestFactory
     List<DynamicTest> eachKnownFailureStillFails() throws IOException {
-        try (var files = Files.list(SCRIPTS.resolveSibling("known-failures"))) {
-            return files.filter(file -> file.toString().endsWith(".txt"))
-                    .sorted()
+        Path known = SCRIPTS.resolveSibling("known-failures");
+        if (Files.notExists(known)) return List.of();
+        try (var files = Files.list(known)) {
+            return files.sorted()
                     .map(file -> dynamicTest(file.getFileName().toString(), () -> fail(file)))
                     .toList();
         }

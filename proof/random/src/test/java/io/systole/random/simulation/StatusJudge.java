@@ -208,7 +208,10 @@ final class StatusJudge {
             if (cluster.transitions() - before > MOST_TRANSITIONS)
                 broken.accept("the cluster does not come to rest");
         }
-        if (cluster.transitions() - before > MOST_TRANSITIONS / 4 && !cluster.isIdle())
+        // A migration to an incompatible host is repeated forever, at growing intervals.
+        if (cluster.transitions() - before > MOST_TRANSITIONS / 4
+                && !cluster.isIdle()
+                && health.incompatible.isEmpty())
             broken.accept("the cluster does not come to rest");
     }
 
