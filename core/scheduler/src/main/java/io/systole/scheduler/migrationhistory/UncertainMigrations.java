@@ -276,7 +276,7 @@ public final class UncertainMigrations {
     /// Whether probes must show where the resource runs. Unless later operations have settled the attempt, that is so if:
     ///
     /// - the migration has failed;
-    /// - `migrate_to` is pending on a source that is lost;
+    /// - `migrate_to` is pending on a source that is gone;
     /// - `migrate_to` has succeeded, `migrate_from` has no result, and one end is gone, the target has no history, or the
     ///   source has reported the resource absent.
     private boolean isUncertain(RecordedMigration attempt, MigratedResource subject) {
@@ -289,7 +289,7 @@ public final class UncertainMigrations {
         boolean oneEndIsGone =
                 reachabilityOf(source) != NodeReachability.REACHABLE
                         || reachabilityOf(target) != NodeReachability.REACHABLE;
-        if (entry.isPending()) return reachabilityOf(source) == NodeReachability.LOST;
+        if (entry.isPending()) return reachabilityOf(source) != NodeReachability.REACHABLE;
         boolean arrivalIsUnknown =
                 status.arrivalOf(attempt)
                         .filter(arrival -> arrival.exitCode() != ExitCode.NONE_YET)
