@@ -1,5 +1,6 @@
 package io.systole.scheduler.preference;
 
+import io.systole.model.Score;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -14,7 +15,8 @@ import io.systole.scheduler.transfer.AvoidedTarget;
 ///
 /// If a migration only has to be finished, these bans affect colocated resources as usual. A resource that can't move at
 /// all, because it is in doubt or has used up its attempts, is not confined here: the bans would stop the resources that
-/// must run with it. Those resources get holds instead.
+/// must run with it. Those resources get holds instead. A VM without attempts left also prefers its node, so that a partner
+/// which has gone ahead returns there, and not to a third node.
 final class UnsettledMigrations {
     private UnsettledMigrations() {}
 
@@ -24,6 +26,9 @@ final class UnsettledMigrations {
                 ResourceActivity activity = builder.situation().of(primitive);
                 banFailedTargets(primitive, activity, builder);
                 MigrationState state = activity.migration();
+                if (state instanceof MigrationState.GivenUp(Node host))
+                    builder.of(primitive)
+                            .add(host, Score.INFINITY, Cause.MIGRATION, state.describe());
                 // A waiting resource is in doubt, or has used up its attempts.
                 if (activity.migrations().decidesNode() && !state.isWaiting())
                     confineTo(
