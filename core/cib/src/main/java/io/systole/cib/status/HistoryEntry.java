@@ -102,6 +102,12 @@ public final class HistoryEntry implements Attributed {
         return isLastFailure;
     }
 
+    /// Whether a probe has expected the resource, and has not found it. The controller keeps that as a failure, beside the
+    /// earlier start. So once the failure is cleared, a rewrite of the history shows the resource as running again.
+    public boolean isUnexpectedAbsence() {
+        return isLastFailure() && isProbe() && exitCode() == ExitCode.NOT_RUNNING;
+    }
+
     /// Whether a DC has rewritten the entry from the memory of the node's controller, as after each election. The DC's own
     /// entries are also rewritten whenever a host joins.
     public boolean isRewritten() {

@@ -1,6 +1,7 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.Behavior;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.Task;
@@ -86,6 +87,9 @@ final class FailureExpiry {
         // (`on-migration-check-fail=alert`) would be cleared at once.
         if (!entry.isLastFailure() || isAlertOnlyArrivalMonitor(resource, entry)) return false;
         if (!entry.task().equals(Task.START) && !entry.task().equals(Task.MONITOR)) return false;
+        if (entry.isUnexpectedAbsence()
+                && builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
+            return false;
         // The parameters of a bundle's connection may include the address of its container's host,
         // so they can be compared only after placement.
         if (BundleAddress.dependsOnHost(
