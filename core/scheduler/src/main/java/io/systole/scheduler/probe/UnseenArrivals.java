@@ -6,6 +6,7 @@ import io.systole.model.Role;
 import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.placement.Assignment;
@@ -42,7 +43,7 @@ final class UnseenArrivals {
         boolean hasNode = assignment.node(resource).isPresent();
         boolean isMissed =
                 seemsStopped(resource)
-                        ? hasNode || shouldRun(resource)
+                        ? hasNode || (shouldRun(resource) && !isStoppedByDrain(resource))
                         : hasNode && seemsFailed(resource);
         if (!isMissed) return List.of();
         List<OperationHistory> known = situation.histories(resource);
@@ -76,6 +77,14 @@ final class UnseenArrivals {
 
     private static boolean shouldRun(Primitive resource) {
         return resource.targetRole() != Role.STOPPED && !resource.isRemoved();
+    }
+
+    /// Only the record of the stop keeps such a VM off for the rest of the drain, and a probe would replace that record.
+    private boolean isStoppedByDrain(Primitive resource) {
+        return resource.onDrain() == OnDrain.STOP
+                && situation.histories(resource).stream()
+                        .filter(it -> situation.of(it.node()).isDrained())
+                        .anyMatch(it -> it.startIndex() < it.stopIndex());
     }
 
     private boolean seemsStopped(Primitive resource) {
