@@ -42,7 +42,8 @@ public final class PostponedMigrations {
 
     /// Returns alternative sets of holds, of which the caller uses the first that does no harm. The first postpones all
     /// voluntary migrations. Other VMs may then migrate instead, to balance the load, so the second holds those, too. Both may
-    /// block the urgent work itself, so the last two spare the migrations that it waits for.
+    /// block the urgent work itself, so the next two spare the migrations that it waits for. The last postpones only those that it
+    /// waits for merely by an ordering.
     public List<List<Hold>> forUrgentWork() {
         if (urgent.works().isEmpty()) return List.of();
         Optional<UrgentWork> anyWork = urgent.first(/* except= */ Set.of());
@@ -66,7 +67,12 @@ public final class PostponedMigrations {
                         holds(withQueued(), givesWayTo),
                         holds(withAllOthers(migrating), givesWayTo),
                         holds(notAwaited.stream(), givesWayTo),
-                        holds(withAllOthers(notAwaited).filter(isNotAwaited), givesWayTo))
+                        holds(withAllOthers(notAwaited).filter(isNotAwaited), givesWayTo),
+                        holds(
+                                migrating.stream()
+                                        .filter(isNotAwaited.negate())
+                                        .filter(this::movesAlone),
+                                givesWayTo))
                 .filter(it -> !it.isEmpty())
                 .distinct()
                 .toList();
@@ -118,6 +124,11 @@ public final class PostponedMigrations {
                         .flatMap(it -> situation.runningOn(it).stream())
                         .filter(this::canStay);
         return Stream.concat(vms.stream(), others).distinct();
+    }
+
+    private boolean movesAlone(Primitive vm) {
+        return analysis.constraints().all().colocations(vm).stream()
+                .noneMatch(it -> it.score().isInfinity());
     }
 
     private boolean canStay(Primitive resource) {
