@@ -40,6 +40,9 @@ final class ResourceTrace {
     /// The targets on which `migrate_from` has not found the definition.
     private final Set<NodeName> withoutDefinition = new HashSet<>();
 
+    /// When an agent that could not look for the resource has said "not running", since the resource was last seen running.
+    private final Map<NodeName, Instant> denials = new HashMap<>();
+
     /// @param lostHosts a view of the hosts that are lost or fenced, with the time
     /// @param ended receives each downtime at its end
     ResourceTrace(String resource, Map<NodeName, Instant> lostHosts, Consumer<Downtime> ended) {
@@ -152,6 +155,7 @@ final class ResourceTrace {
             case Task.MIGRATE_TO -> depart(operation);
             case Task.MIGRATE_FROM -> arrive(operation);
             case Task.MONITOR -> {
+                if (mayMiss) denials.putIfAbsent(host, operation.began());
                 if (operation.hasSucceeded()) found(operation);
                 else if (operation.isPending()) return Optional.empty();
                 else if (!operation.saysStopped()) {
@@ -170,6 +174,8 @@ final class ResourceTrace {
             PendingStop stop = stops.remove(host);
             if (stop != null) end(host, Cause.STOPPED, stop.began());
             else if (presenceOn(host).isUnconfirmed()) presences.put(host, Presence.LEFTOVER);
+            else if (denials.containsKey(host) && start.hasSucceeded())
+                end(host, Cause.UNKNOWN, denials.get(host));
             // A start where the resource runs, as without probes, changes nothing.
             else if (!host.equals(start.host())) end(host, Cause.UNKNOWN, start.began());
         }
@@ -298,6 +304,7 @@ final class ResourceTrace {
                 .ifPresent(it -> ended.accept(it.endedOn(host, at)));
         ends.clear();
         starts.clear();
+        denials.clear();
         presences.replaceAll((_, it) -> it.isUnconfirmed() ? it.asLeftover() : it);
         presences.put(host, Presence.RUNNING);
     }
