@@ -6,9 +6,11 @@ import io.systole.model.AgentName;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.StepNumber;
+import io.systole.model.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// An `lrm_resource` element of the CIB's status: the operation history of one resource on one node, in document order.
 public record ResourceHistory(Map<String, String> attributes, List<HistoryEntry> entries)
@@ -50,6 +52,14 @@ public record ResourceHistory(Map<String, String> attributes, List<HistoryEntry>
                 .flatMap(lrm -> lrm.child("lrm_resources"))
                 .map(Element::children)
                 .orElse(List.of());
+    }
+
+    /// Returns the entry of the running `migrate_to` in an `lrm_resource` element.
+    public static Optional<Element> pendingDepartureIn(Element resource) {
+        for (Element entry : resource.children())
+            if (entry.attribute("operation", "").equals(Task.MIGRATE_TO.toString())
+                    && new HistoryEntry(entry.attributes()).isPending()) return Optional.of(entry);
+        return Optional.empty();
     }
 
     /// Whether the history only says that a probe has not found the resource, as expected. In a large cluster, nine histories in

@@ -149,6 +149,13 @@ public final class CibValues {
         return isSet(state.attribute("in_ccm", "true")) && isRemote(document, host);
     }
 
+    /// Returns the `node_state` of each host that is online.
+    public static Stream<Element> onlineNodeStates(Element document) {
+        return document.children("status")
+                .flatMap(status -> status.children("node_state"))
+                .filter(it -> isOnline(document, new NodeName(it.attribute("uname", it.id()))));
+    }
+
     /// Returns whether Corosync runs on the host, with or without Pacemaker.
     public static boolean isMember(Element document, NodeName host) {
         return nodeState(document, host)

@@ -1,6 +1,12 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
+import io.systole.control.trace.Downtime;
+import io.systole.control.trace.HostEvent;
+import io.systole.control.trace.NewOperationFinder;
+import io.systole.control.trace.PastOperation;
+import io.systole.control.trace.Presence;
+import io.systole.control.trace.ResourceTraces;
 import io.systole.model.Task;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.systole.control.history;
 
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.trace.HostEvent;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import java.util.List;

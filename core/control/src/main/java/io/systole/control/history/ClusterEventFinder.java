@@ -7,6 +7,8 @@ import io.systole.cib.status.MigrationReport;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
+import io.systole.control.trace.HostEvent;
+import io.systole.control.trace.PastOperation;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Task;

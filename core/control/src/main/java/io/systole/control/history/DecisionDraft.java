@@ -2,6 +2,9 @@ package io.systole.control.history;
 
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.xml.CibReader;
+import io.systole.control.trace.Downtime;
+import io.systole.control.trace.HostEvent;
+import io.systole.control.trace.PastOperation;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.model.TaskName;

@@ -2,6 +2,7 @@ package io.systole.control.history;
 
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.history.ClusterHistory.Gap;
+import io.systole.control.trace.HostEvent;
 import java.util.List;
 
 /// The decisions of a period with their reasons, and its other events, as `systole history` shows them.

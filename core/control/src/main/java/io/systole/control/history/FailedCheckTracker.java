@@ -3,6 +3,7 @@ package io.systole.control.history;
 import io.systole.cib.document.Element;
 import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.trace.PastOperation;
 import io.systole.control.workflow.FailedCheckNotes;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.secret.Secrets;
+import io.systole.control.trace.PastOperation;
 import io.systole.model.NodeName;
 import io.systole.model.StepNumber.Note.MonitorRetry;
 import java.util.HashMap;

@@ -2,6 +2,7 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.secret.Secrets;
+import io.systole.control.trace.Downtime;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,6 +2,7 @@ package io.systole.control.history;
 
 import io.systole.control.history.Movement.Manner;
 import io.systole.control.history.Movement.Result;
+import io.systole.control.trace.PastOperation;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.systole.control.history;
 import io.systole.cib.document.Element;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
+import io.systole.control.trace.HostEvent;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,6 +5,8 @@ import io.systole.cib.status.ResourceHistory;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
+import io.systole.control.trace.HostEvent;
+import io.systole.control.trace.ResourceTraces;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.ArrayList;

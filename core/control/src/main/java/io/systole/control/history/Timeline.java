@@ -1,5 +1,6 @@
 package io.systole.control.history;
 
+import io.systole.control.trace.Downtime;
 import java.util.List;
 
 /// The periods in which resources were down or hosts were drained. Each list has the oldest first.

@@ -8,17 +8,14 @@ import io.systole.cib.status.ResourceHistory;
 import io.systole.cib.status.TransitionKey;
 import io.systole.control.edit.CibValues;
 import io.systole.model.ExitCode;
-import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Predicts the CIB after the running migrations have been aborted and the hosts probed, for [BlockedWork].
@@ -42,7 +39,7 @@ final class AbortForecast {
     /// Processes a changed CIB.
     void changed(Element document) {
         var known = new HashMap<String, Map<String, Element>>();
-        for (Element state : onlineHosts(document).toList()) {
+        for (Element state : CibValues.onlineNodeStates(document).toList()) {
             var erased = new LinkedHashMap<>(histories.getOrDefault(state.id(), Map.of()));
             var own = new LinkedHashMap<String, Element>();
             for (Element history : ResourceHistory.elementsIn(state))
@@ -66,7 +63,7 @@ final class AbortForecast {
     }
 
     private static boolean isActive(Element history) {
-        return departure(history).isPresent()
+        return ResourceHistory.pendingDepartureIn(history).isPresent()
                 || RecordedPresence.of(ResourceHistory.of(history).entries()).isActive();
     }
 
@@ -74,7 +71,7 @@ final class AbortForecast {
     Set<String> migrating() {
         return histories.values().stream()
                 .flatMap(own -> own.values().stream())
-                .filter(history -> departure(history).isPresent())
+                .filter(history -> ResourceHistory.pendingDepartureIn(history).isPresent())
                 .map(Element::id)
                 .collect(Collectors.toSet());
     }
@@ -100,7 +97,7 @@ final class AbortForecast {
     /// Replaces a running `migrate_to` by a recurring monitor that has found the VM. A probe would not do: the entry has the
     /// digest of the migration's parameters, so the VM would seem to need a restart.
     private static Element atRest(Element history) {
-        Element departure = departure(history).orElse(null);
+        Element departure = ResourceHistory.pendingDepartureIn(history).orElse(null);
         if (departure == null) return history;
         long lastCall =
                 ResourceHistory.of(history).entries().stream()
@@ -118,21 +115,5 @@ final class AbortForecast {
                         .with("rc-code", "0")
                         .with("op-status", "0");
         return history.replacing(departure, monitor);
-    }
-
-    /// Returns the entry of the running `migrate_to` in a history.
-    static Optional<Element> departure(Element history) {
-        for (Element entry : history.children())
-            if (entry.attribute("operation", "").equals(Task.MIGRATE_TO.toString())
-                    && new HistoryEntry(entry.attributes()).isPending()) return Optional.of(entry);
-        return Optional.empty();
-    }
-
-    /// Returns the `node_state` of each host that is online.
-    static Stream<Element> onlineHosts(Element document) {
-        return document.children("status")
-                .flatMap(status -> status.children("node_state"))
-                .filter(it ->
-                        CibValues.isOnline(document, new NodeName(it.attribute("uname", it.id()))));
     }
 }

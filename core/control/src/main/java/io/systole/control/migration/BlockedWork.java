@@ -8,6 +8,7 @@ import io.systole.cib.status.MigrationReport;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.cib.status.ResourceHistory;
+import io.systole.control.edit.CibValues;
 import io.systole.control.view.Snapshot;
 import io.systole.model.StepNumber;
 import io.systole.model.Task;
@@ -172,7 +173,7 @@ final class BlockedWork {
     }
 
     private boolean isReportedAbsent(String vm) {
-        return AbortForecast.onlineHosts(latest.document())
+        return CibValues.onlineNodeStates(latest.document())
                 .flatMap(state -> HostFact.in(state).stream())
                 .anyMatch(fact ->
                         fact instanceof HostFact.Domain it
@@ -185,7 +186,7 @@ final class BlockedWork {
     private static Element inputs(Element document) {
         return Element.of("cib", "epoch", document.attribute("epoch", ""))
                 .withChildren(
-                        AbortForecast.onlineHosts(document)
+                        CibValues.onlineNodeStates(document)
                                 .map(state ->
                                         Element.of("node_state", "id", state.id())
                                                 .withChildren(
@@ -195,7 +196,7 @@ final class BlockedWork {
     }
 
     private static boolean isOtherStepRunning(Element document) {
-        return AbortForecast.onlineHosts(document)
+        return CibValues.onlineNodeStates(document)
                 .flatMap(state -> ResourceHistory.in(state).stream())
                 .flatMap(history -> history.entries().stream())
                 .anyMatch(it -> it.isPending() && isAwaited(it));

@@ -26,7 +26,7 @@ final class NewDepartures {
                 CibValues.nodeState(document, host)
                         .map(ResourceHistory::elementsIn)
                         .orElse(List.of()))
-            AbortForecast.departure(history)
+            ResourceHistory.pendingDepartureIn(history)
                     .ifPresent(it -> keys.add(it.attribute("transition-key", "")));
         if (!running.containsAll(keys)) documents.add(document);
         running = keys;

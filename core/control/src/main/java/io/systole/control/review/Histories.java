@@ -3,7 +3,7 @@ package io.systole.control.review;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.edit.CibValues;
-import io.systole.control.history.PastOperation;
+import io.systole.control.trace.PastOperation;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import java.util.Comparator;

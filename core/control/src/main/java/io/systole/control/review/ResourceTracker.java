@@ -1,8 +1,8 @@
 package io.systole.control.review;
 
-import io.systole.control.history.PastOperation;
 import io.systole.control.review.Histories.Presence;
 import io.systole.control.review.PastInterruption.Accuracy;
+import io.systole.control.trace.PastOperation;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import java.time.Instant;

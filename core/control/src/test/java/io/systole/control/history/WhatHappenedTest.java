@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.history.HostEvent.Kind;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.PastFencing;
+import io.systole.control.trace.Downtime;
+import io.systole.control.trace.HostEvent;
+import io.systole.control.trace.HostEvent.Kind;
 import io.systole.model.NodeName;
 import java.io.StringReader;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.systole.random.simulation;
 import io.systole.cib.document.Element;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.ClusterEventFinder;
-import io.systole.control.history.HostEvent;
+import io.systole.control.trace.HostEvent;
 import io.systole.control.workflow.FailedCheckNotes;
 import io.systole.model.NodeName;
 import io.systole.model.Task;

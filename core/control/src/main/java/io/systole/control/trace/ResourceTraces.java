@@ -1,4 +1,4 @@
-package io.systole.control.history;
+package io.systole.control.trace;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.HostFact;
@@ -18,14 +18,14 @@ import java.util.TreeMap;
 
 /// The [ResourceTrace]s of all resources, by their ids in the histories. The instances of a clone may share one, so its
 /// downtimes mean nothing.
-final class ResourceTraces {
+public final class ResourceTraces {
     private final Map<String, ResourceTrace> traces = new TreeMap<>();
     private final Map<NodeName, Instant> lostHosts = new HashMap<>();
     private final Map<NodeName, String> lastFacts = new HashMap<>();
     private final List<Downtime> ended = new ArrayList<>();
 
     /// @param operations all those of the first CIB, the oldest first
-    ResourceTraces(Element first, List<PastOperation> operations) {
+    public ResourceTraces(Element first, List<PastOperation> operations) {
         operations.forEach(it -> follow(it, first));
         var active = ActiveOnHost.in(first);
         var activeHosts = new HashMap<String, List<NodeName>>();
@@ -36,11 +36,11 @@ final class ResourceTraces {
         ended.clear();
     }
 
-    ResourceTrace of(String resource) {
+    public ResourceTrace of(String resource) {
         return traces.computeIfAbsent(resource, id -> new ResourceTrace(id, lostHosts, ended::add));
     }
 
-    void follow(HostEvent event) {
+    public void follow(HostEvent event) {
         switch (event.what()) {
             case JOINED -> lostHosts.remove(event.host());
             case LEFT -> traces.values().forEach(it -> it.leave(event.host(), event.at()));
@@ -53,7 +53,7 @@ final class ResourceTraces {
     }
 
     /// @return the arrival of a migration, if this operation is the last of the probes that prove it
-    Optional<PastOperation> follow(PastOperation operation, Element document) {
+    public Optional<PastOperation> follow(PastOperation operation, Element document) {
         ResourceTrace trace = of(operation.resource());
         boolean mayMiss =
                 operation.saysStopped()
@@ -63,7 +63,7 @@ final class ResourceTraces {
     }
 
     /// Processes the states of domains that the hosts report in this CIB. Call this after its operations.
-    void followReports(Element document, Instant at) {
+    public void followReports(Element document, Instant at) {
         for (Element state :
                 document.children("status").flatMap(it -> it.children("node_state")).toList()) {
             var host = new NodeName(state.attribute("uname", state.id()));
@@ -93,22 +93,22 @@ final class ResourceTraces {
     }
 
     /// Returns the resources that were last seen running on the host.
-    List<String> runningOn(NodeName host) {
+    public List<String> runningOn(NodeName host) {
         return traces.keySet().stream().filter(id -> of(id).runsOn(host)).toList();
     }
 
-    boolean mayAnyRunOn(NodeName host) {
+    public boolean mayAnyRunOn(NodeName host) {
         return traces.values().stream().anyMatch(it -> it.mayRunOn(host));
     }
 
     /// Returns the downtimes that have ended since the last call.
-    List<Downtime> takeEndedDowntimes() {
+    public List<Downtime> takeEndedDowntimes() {
         var taken = List.copyOf(ended);
         ended.clear();
         return taken;
     }
 
-    List<Downtime> openDowntimes() {
+    public List<Downtime> openDowntimes() {
         return traces.values().stream().flatMap(it -> it.downtime().stream()).toList();
     }
 }

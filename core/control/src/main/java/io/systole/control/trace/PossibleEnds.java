@@ -1,6 +1,6 @@
-package io.systole.control.history;
+package io.systole.control.trace;
 
-import io.systole.control.history.Downtime.Cause;
+import io.systole.control.trace.Downtime.Cause;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.systole.control.history;
+package io.systole.control.trace;
 
 import io.systole.model.NodeName;
 import java.time.Instant;

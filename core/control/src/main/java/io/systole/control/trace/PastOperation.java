@@ -1,4 +1,4 @@
-package io.systole.control.history;
+package io.systole.control.trace;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.MigrationReport;
@@ -66,7 +66,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
     }
 
     /// Returns whether this arrival was derived from a probe by [#asArrivalOf], instead of being recorded by the target.
-    boolean isProbedArrival() {
+    public boolean isProbedArrival() {
         return entry.id().equals(PROBED_ARRIVAL_ID);
     }
 
@@ -80,27 +80,27 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
     }
 
     /// Returns the transition key, which identifies the step that has caused the operation.
-    String key() {
+    public String key() {
         return entry.attribute("transition-key", "");
     }
 
     /// Returns this operation with the report that `systoled` has published about it, if there is one.
     ///
     /// @param reports by transition key
-    PastOperation with(Map<String, MigrationReport> reports) {
+    public PastOperation with(Map<String, MigrationReport> reports) {
         var report = Optional.ofNullable(reports.get(key()));
         return new PastOperation(resource, host, entry.with(report.stream().toList()));
     }
 
     /// Returns how long the guest was paused, if this operation is a migration's arrival and the host has reported the pause.
-    Optional<Duration> pause() {
+    public Optional<Duration> pause() {
         return entry.report().orElse(null) instanceof MigrationReport.Paused(_, var pause)
                 ? Optional.of(pause)
                 : Optional.empty();
     }
 
     /// Returns this pending operation as ended by the loss of its host.
-    PastOperation cutOff(String reason, Instant at) {
+    public PastOperation cutOff(String reason, Instant at) {
         return new PastOperation(resource, host, entry.cutOff(reason, at));
     }
 
@@ -116,7 +116,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
     }
 
     /// Returns why the operation has failed, if it has.
-    Optional<String> failure() {
+    public Optional<String> failure() {
         if (isPending() || hasSucceeded()) return Optional.empty();
         if (entry.exitReason().isPresent()) return entry.exitReason();
         boolean timedOut = entry.status() == ExecutionStatus.TIMED_OUT.code();

@@ -1,7 +1,7 @@
-package io.systole.control.history;
+package io.systole.control.trace;
 
 /// What a host has of a resource, as far as the operations so far have shown.
-enum Presence {
+public enum Presence {
     /// The resource was last seen running there. The source of a migration stays so until the result is known.
     RUNNING,
     /// The host is the target of a migration whose result is not known.

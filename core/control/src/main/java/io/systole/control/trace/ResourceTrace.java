@@ -1,8 +1,8 @@
-package io.systole.control.history;
+package io.systole.control.trace;
 
 import io.systole.cib.status.HostFact.DomainState;
-import io.systole.control.history.Downtime.Cause;
-import io.systole.control.history.OpenMigrations.Source;
+import io.systole.control.trace.Downtime.Cause;
+import io.systole.control.trace.OpenMigrations.Source;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 ///
 /// An operation without a result may have had its effect, and a failed migration may have arrived. So a host is ruled out only
 /// by an answer, a stop or its loss.
-final class ResourceTrace {
+public final class ResourceTrace {
     private record PendingStop(Instant began, Presence of) {}
 
     private final String resource;
@@ -82,7 +82,7 @@ final class ResourceTrace {
 
     /// Returns what a stop on this host ends. Of the two ends of a migration, only one counts as [Presence#RUNNING]. Any other
     /// host does, because it may have an instance of a clone, or what a failed start has left.
-    Presence stoppedOn(NodeName host) {
+    public Presence stoppedOn(NodeName host) {
         PendingStop stop = stops.get(host);
         if (stop != null) return stop.of();
         Presence here = presences.getOrDefault(host, Presence.RUNNING);
@@ -105,7 +105,7 @@ final class ResourceTrace {
     }
 
     /// Returns the present downtime. A resource that is lost with the source of its migration counts as down until it is found.
-    Optional<Downtime> downtime() {
+    public Optional<Downtime> downtime() {
         boolean mayRun =
                 ends.isLikely(Cause.LOST) ? presences.containsValue(Presence.FOUND) : mayRun();
         return mayRun ? Optional.empty() : ends.downtime(resource);
