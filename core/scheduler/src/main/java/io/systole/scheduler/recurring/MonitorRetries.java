@@ -7,11 +7,13 @@ import io.systole.scheduler.alarm.SuspectedCrash;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
+import io.systole.scheduler.situation.ResourceActivity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,15 +33,22 @@ public final class MonitorRetries {
 
     private MonitorRetries() {}
 
-    /// Plans the steps for all unconfirmed failures, except on remote and guest nodes that are about to be reset. While the
-    /// agent may reject a VM's changed parameters, its monitors keep the former ones, and so are not started again.
+    /// Plans the steps for all unconfirmed failures, except on remote and guest nodes that are about to be reset.
     public static void plan(Planning planning) {
         for (UnconfirmedFailure failure : planning.situation().unconfirmedFailures())
             if (failure.needsSteps()
-                    && planning.situation().of(failure.resource()).change().doubt().isEmpty()
+                    && mayBeMonitored(planning.situation().of(failure.resource()))
                     && !planning.assignment().of(failure.node()).contact().needsReset())
                 plan(planning, failure);
         for (SuspectedCrash crash : planning.situation().suspectedCrashes()) plan(planning, crash);
+    }
+
+    /// While the agent may reject a VM's changed parameters, its monitors keep the former ones. While the VM may be
+    /// migrating, a monitor would wait for the end of that, and then take the VM's departure for a failure.
+    private static boolean mayBeMonitored(ResourceActivity activity) {
+        return activity.change().doubt().isEmpty()
+                && !(activity.migration() instanceof MigrationState.PossiblyCopying)
+                && activity.migration().route().isEmpty();
     }
 
     /// Runs the VM's monitor at once, unless the VM is stopped anyway. Nor does it run with changed parameters, which may be
