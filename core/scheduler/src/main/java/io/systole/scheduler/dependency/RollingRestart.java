@@ -13,8 +13,8 @@ import io.systole.scheduler.plan.ActionOrder;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.situation.Situation;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Staggers restarts for an ordering constraint that needs a minimum of its `first` resources, under the `continuity` policy. If
 /// too few of these resources stay up, the *movers* take turns: those that move by stop and start, or restart for a changed definition. So the minimum is up at any
@@ -28,32 +28,32 @@ record RollingRestart(
         Drift drift) {
     /// Whether the minimum is up all the time, even without staggered restarts.
     boolean isNeedless(Ordering.AtLeast ordering) {
-        return spare(ordering, /* movers= */ List.of()) >= 0;
+        return spare(ordering, /* inTurn= */ List.of()) >= 0;
     }
 
     /// Whether staggered restarts keep the minimum up all the time.
     boolean meetsMinimum(Ordering.AtLeast ordering) {
-        return spare(ordering, movers(ordering)) > 0;
+        return spare(ordering, inTurn(ordering)) > 0;
     }
 
     /// Orders the restarts in turn, unless the minimum can't be met anyway.
     void add(Ordering.AtLeast ordering) {
-        var movers = movers(ordering);
-        int spare = spare(ordering, movers);
+        var inTurn = inTurn(ordering);
+        int spare = spare(ordering, inTurn);
         if (spare <= 0) return;
-        // Each mover stops only after the mover `spare` places before it has started again. So at
-        // most `spare` movers are down at once.
-        for (int i = 0; i + spare < movers.size(); i++)
+        // Each one stops only after the one `spare` places before it has started. So at most
+        // `spare` are down at once.
+        for (int i = 0; i + spare < inTurn.size(); i++)
             draft.order(
-                    ActionOrder.side(movers.get(i), Task.START),
-                    ActionOrder.side(movers.get(i + spare), Task.STOP),
+                    ActionOrder.side(inTurn.get(i), Task.START),
+                    ActionOrder.side(inTurn.get(i + spare), Task.STOP),
                     OrderFlag.PLAIN);
     }
 
     /// Returns how many of the resources may be down at the same time.
-    private int spare(Ordering.AtLeast ordering, List<Resource> movers) {
+    private int spare(Ordering.AtLeast ordering, List<Resource> inTurn) {
         int stayingUp = (int) ordering.firsts().stream().filter(this::staysUp).count();
-        return stayingUp + movers.size() - ordering.minimum();
+        return stayingUp + inTurn.size() - ordering.minimum();
     }
 
     private boolean staysUp(Event first) {
@@ -64,13 +64,23 @@ record RollingRestart(
         return resource.primitives().stream().anyMatch(drift::isRedefined);
     }
 
-    /// Returns the ordering's `first` resources that are movers, and can be staggered.
-    private List<Resource> movers(Ordering.AtLeast ordering) {
-        var movers = new ArrayList<Resource>();
-        for (Event first : ordering.firsts())
-            if (first.task().equals(Task.START) && movesAlone(first.resource()))
-                movers.add(first.resource());
-        return movers;
+    /// Returns the movers that can be staggered. If the minimum is up now, the resources that are down and get a node come
+    /// before them.
+    private List<Resource> inTurn(Ordering.AtLeast ordering) {
+        List<Resource> started =
+                ordering.firsts().stream()
+                        .filter(it -> it.task().equals(Task.START))
+                        .map(Event::resource)
+                        .toList();
+        List<Resource> movers = started.stream().filter(this::movesAlone).toList();
+        if (spare(ordering, movers) < 0) return movers;
+        return Stream.concat(started.stream().filter(this::comesUp), movers.stream()).toList();
+    }
+
+    private boolean comesUp(Resource resource) {
+        return !situation.of(resource).isActive()
+                && !waitsForSiblings(resource)
+                && resource.primitives().stream().allMatch(it -> assignment.node(it).isPresent());
     }
 
     /// Whether the resource is healthy, and is stopped and started without waiting for other instances.

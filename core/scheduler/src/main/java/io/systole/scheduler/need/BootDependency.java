@@ -30,11 +30,11 @@ public record BootDependency(List<Resource> members, int minimum) {
         return up >= minimum;
     }
 
-    /// Returns the primitives whose start would be a part of a boot. There are none while the dependency is up.
+    /// Returns the primitives whose start would be a part of a boot. There are none while the dependency is up without its
+    /// failed primitives.
     public List<Primitive> down(Situation situation) {
-        Predicate<Primitive> isActive = it -> situation.of(it).isActive();
-        return isUpWith(isActive)
+        return isUpWith(it -> situation.of(it).isActive() && !situation.of(it).failed())
                 ? List.of()
-                : primitives().stream().filter(isActive.negate()).toList();
+                : primitives().stream().filter(it -> !situation.of(it).isActive()).toList();
     }
 }

@@ -262,11 +262,20 @@ public final class PlanVerifier {
                             || copy.down(need.promoted())
                                     .map(down -> order.precedes(Optional.of(step), down))
                                     .orElse(true);
-            if ((copy.isUp(need.promoted()) && isNotTakenDownFirst)
+            if ((copy.isUp(need.promoted()) && isNotTakenDownFirst && !isLost(copy, used))
                     || order.precedes(copy.up(need.promoted()), step)) ready++;
             if (ready >= need.minimum()) return true;
         }
         return false;
+    }
+
+    /// Whether the copy's node is gone, and the plan starts its resource elsewhere.
+    private boolean isLost(Copy copy, List<Copy> used) {
+        return !situation.of(copy.node).online()
+                && used.stream()
+                        .anyMatch(it ->
+                                it.resource == copy.resource
+                                        && it.up(/* promoted= */ false).isPresent());
     }
 
     /// Reports a start from an outdated definition, unless the step only repeats a start that is under way.

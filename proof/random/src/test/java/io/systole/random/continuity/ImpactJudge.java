@@ -211,8 +211,13 @@ final class ImpactJudge {
 
     boolean hasLostDependency(Primitive resource) {
         return needs.of(resource).stream()
-                .anyMatch(
-                        need -> need.of().stream().noneMatch(facts::runs) && !need.of().isEmpty());
+                .filter(need -> !need.of().isEmpty())
+                .anyMatch(need -> need.of().stream().noneMatch(it -> serves(it, need.of())));
+    }
+
+    /// Pacemaker overlooks that a set is down if its last member has failed.
+    private boolean serves(Primitive one, List<Primitive> alternatives) {
+        return facts.runs(one) && (alternatives.size() == 1 || !facts.of(one).failed());
     }
 
     /// Whether a dependency becomes unavailable, and whether that is necessary in turn.

@@ -16,7 +16,9 @@ record Dependency(String first, String then, boolean restarts) {
             var found = new ArrayList<OnAny>();
             for (Element order : mandatoryOrders(document)) {
                 List<Element> sets = order.children();
-                if (!sets.isEmpty() && sets.getFirst().attribute("require-all", "").equals("false"))
+                if (sets.size() > 1
+                        && sets.getFirst().attribute("require-all", "").equals("false")
+                        && ids(document, "primitive").containsAll(ids(order, "resource_ref")))
                     for (String then : ids(sets.getLast(), "resource_ref"))
                         found.add(new OnAny(ids(sets.getFirst(), "resource_ref"), then));
                 if (order.attribute("first-action", "start").equals("start")
