@@ -86,10 +86,6 @@ public final class MigrationHistoryCleanup {
         boolean isMisleading = !withFormerParameters.isEmpty();
         var nodes = new LinkedHashSet<>(withFormerParameters);
         for (OperationHistory history : histories) {
-            if (endsWithUnexpectedAbsence(history)) {
-                nodes.add(history.node());
-                isMisleading = true;
-            }
             if (!hasMigration(history)) continue;
             nodes.add(history.node());
             nodes.addAll(targetsWithWrongFailureCount(history, histories));
@@ -118,15 +114,6 @@ public final class MigrationHistoryCleanup {
                                             it -> it.isProbe() && it.note().equals(aborted.note())))
                         targets.add(other.node());
         return targets;
-    }
-
-    /// Whether the probe after a failed migration is the last result. A rewrite may have erased the migration itself.
-    private static boolean endsWithUnexpectedAbsence(OperationHistory history) {
-        List<HistoryEntry> entries = history.entries();
-        return entries.stream()
-                .filter(HistoryEntry::isUnexpectedAbsence)
-                .anyMatch(
-                        probe -> entries.stream().noneMatch(it -> HistoryOrder.isNewer(it, probe)));
     }
 
     private static boolean hasMigration(OperationHistory history) {
