@@ -68,6 +68,9 @@ final class TimelineJudge {
     private final Map<String, NodeName> lastHosts = new HashMap<>();
     private final Map<String, List<Outage>> outages = new HashMap<>();
 
+    /// When the last start of each VM was called, in epoch seconds.
+    private final Map<String, Long> lastStarts = new HashMap<>();
+
     /// The attempts after which no result has shown where the guest is.
     private final Map<String, Attempt> inDoubt = new HashMap<>();
 
@@ -117,6 +120,7 @@ final class TimelineJudge {
     void called(AgentCall call, NodeName host) {
         String vm = call.resource();
         if (!call.is(Task.MIGRATE_TO) && !call.is(Task.START)) return;
+        if (call.is(Task.START)) lastStarts.put(vm, cluster.now().getEpochSecond());
         // The cluster acts before it has learnt of the crash, which the results then obscure.
         if (awaitingNotice.contains(vm) && outages(vm).getLast().end() == End.UNNOTICED)
             outages(vm).set(outages(vm).size() - 1, new Outage(End.UNNOTICED, true));
@@ -163,10 +167,13 @@ final class TimelineJudge {
         // An unmanaged guest dies unseen with a host that shuts down in good order.
         if (!cluster.host(host).isUp())
             return !health.hasUnmanaged && !CibValues.isOnline(cluster.document(), host);
+        // A pending stop replaces the entry of the start, but not that of an earlier failure.
+        long started = lastStarts.getOrDefault(vm, 0L);
         return latest(vm, host)
                 .anyMatch(it ->
                         it.task().equals(Task.MONITOR)
                                 && it.exitCode() == ExitCode.NOT_RUNNING
+                                && it.lastChange() > started
                                 && !(it.note() instanceof StepNumber.Note.ChangeCheck));
     }
 
