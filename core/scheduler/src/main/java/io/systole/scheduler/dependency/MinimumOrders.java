@@ -125,9 +125,10 @@ final class MinimumOrders {
     private void restartWithFirsts(Ordering.AtLeast ordering, Event dependant) {
         if (!situation.of(dependant.resource()).isActive()) return;
         for (Event first : ordering.firsts())
-            if (situation.of(first.resource()).isActive()
-                    && assignment.location(first.resource()).isPresent())
-                orders.add(first, dependant, OrderFlag.PLAIN, OrderFlag.PULLS_THEN);
+            for (Event part : first.parts())
+                if (situation.of(part.resource()).isActive()
+                        && assignment.location(part.resource()).isPresent())
+                    orders.add(part, dependant, OrderFlag.PLAIN, OrderFlag.PULLS_THEN);
     }
 
     /// Whether the resource changes its node, and can't migrate live.
