@@ -71,6 +71,8 @@ final class TimelineJudge {
     /// When the last start of each VM was called, in epoch seconds.
     private final Map<String, Long> lastStarts = new HashMap<>();
 
+    private final Map<String, NodeName> lastTargets = new HashMap<>();
+
     /// The attempts after which no result has shown where the guest is.
     private final Map<String, Attempt> inDoubt = new HashMap<>();
 
@@ -107,7 +109,7 @@ final class TimelineJudge {
                 outages(vm).set(outages(vm).size() - 1, new Outage(End.UNNOTICED, true));
                 awaitingNotice.remove(vm);
             } else if (awaitingNotice.contains(vm)) {
-                if (isNoticed(vm, last))
+                if (isNoticed(vm, last) && !mayHaveArrived(vm, last))
                     outages(vm).add(new Outage(End.CRASH, outages(vm).removeLast().isInDoubt()));
                 else if (latest(vm, last).anyMatch(it -> it.task().equals(Task.STOP)))
                     awaitingNotice.remove(vm);
@@ -120,6 +122,7 @@ final class TimelineJudge {
     void called(AgentCall call, NodeName host) {
         String vm = call.resource();
         if (!call.is(Task.MIGRATE_TO) && !call.is(Task.START)) return;
+        call.partner().ifPresent(target -> lastTargets.put(vm, target));
         if (call.is(Task.START)) lastStarts.put(vm, cluster.now().getEpochSecond());
         // The cluster acts before it has learnt of the crash, which the results then obscure.
         if (awaitingNotice.contains(vm) && outages(vm).getLast().end() == End.UNNOTICED)
@@ -160,6 +163,17 @@ final class TimelineJudge {
         return outages(vm).getLast().end() == End.UNNOTICED
                 && PublishedFacts.of(cluster.document(), host).contains(vm + " definition-missing ")
                 && isNoticed(vm, host);
+    }
+
+    /// The guest has died in its migration, and the last operation on the target has failed.
+    private boolean mayHaveArrived(String vm, NodeName source) {
+        NodeName target = lastTargets.get(vm);
+        return outages(vm).getLast().isInDoubt()
+                && target != null
+                && !target.equals(source)
+                && cluster.host(target).isUp()
+                && latest(vm, target)
+                        .anyMatch(it -> !it.succeeded() && it.exitCode() != ExitCode.NOT_RUNNING);
     }
 
     /// Its host is lost, or a monitor there has reported that it does not run.
