@@ -12,6 +12,7 @@ import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
+import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import java.util.Collections;
 import java.util.List;
@@ -149,7 +150,7 @@ record ArrivalOrders(
         return !activity.failed()
                 && activity.active().stream()
                         .map(assignment::of)
-                        .anyMatch(it -> it.isClean() || it.isBeingEvacuated());
+                        .anyMatch(NodeCondition::isReachable);
     }
 
     /// Whether a clone instance moves to the dependant's target from a node other than the dependant's.

@@ -113,7 +113,7 @@ final class MinimumOrders {
         for (Event first : ordering.firsts()) {
             List<Primitive> parts = first.resource().primitives();
             if (parts.stream()
-                    .allMatch(it -> serving.isUp(it, first.task()) && !situation.of(it).failed()))
+                    .allMatch(it -> serving.isUp(it, first.task()) && situation.isServing(it)))
                 healthy++;
             if (parts.stream().allMatch(it -> assignment.node(it).isPresent())) placed++;
         }

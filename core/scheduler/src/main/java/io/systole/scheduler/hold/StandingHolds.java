@@ -112,13 +112,8 @@ record StandingHolds(Situation situation, RunningResources running) {
                 && !activity.failed()
                 && activity.active().size() == 2
                 && activity.halfDone()
-                        .filter(move -> isReachable(move.source()))
+                        .filter(move -> situation.of(move.source()).isReachable())
                         .filter(move -> situation.of(move.target()).isBeingEvacuated())
                         .isPresent();
-    }
-
-    private boolean isReachable(Node node) {
-        var condition = situation.of(node);
-        return condition.isClean() || condition.isBeingEvacuated();
     }
 }

@@ -31,9 +31,9 @@ public record BootDependency(List<Resource> members, int minimum) {
     }
 
     /// Returns the primitives whose start would be a part of a boot. There are none while the dependency is up without its
-    /// failed primitives.
+    /// failed and lost primitives.
     public List<Primitive> down(Situation situation) {
-        return isUpWith(it -> situation.of(it).isActive() && !situation.of(it).failed())
+        return isUpWith(situation::isServing)
                 ? List.of()
                 : primitives().stream().filter(it -> !situation.of(it).isActive()).toList();
     }

@@ -130,17 +130,12 @@ public final class ServingInstances {
         var activity = situation.of(primitive);
         var to = assignment.node(primitive);
         if (to.isEmpty()
-                || activity.failed()
-                || !activity.active().stream().allMatch(this::isReachable)
+                || !situation.isServing(primitive)
                 || !isUp(primitive, task)
                 || !willBeUp(primitive, task)) return false;
         boolean stays = activity.active().equals(List.of(to.get()));
         boolean leavesLive = primitive.isMigratable() && activity.migratable();
         return stays || leavesLive;
-    }
-
-    private boolean isReachable(Node node) {
-        return assignment.of(node).isClean() || assignment.of(node).isBeingEvacuated();
     }
 
     /// Whether the primitive runs now, and is promoted if `task` is a promotion or demotion.

@@ -109,9 +109,7 @@ final class PrimitiveOperations {
         var situation = planning.situation();
         return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && activity.isActive()
-                && activity.active().stream()
-                        .noneMatch(it ->
-                                situation.of(it).isClean() || situation.of(it).isBeingEvacuated());
+                && activity.active().stream().noneMatch(it -> situation.of(it).isReachable());
     }
 
     /// Stops the leftovers of a migration before the failed resource itself. Otherwise a paused domain on another host would be

@@ -157,9 +157,7 @@ final class DirectCauses {
     private boolean isLost(Primitive resource) {
         if (migratesLive(resource)) return false;
         for (Node node : situation.of(resource).active()) {
-            var condition = assignment.of(node);
-            boolean isReachable = condition.isClean() || condition.isBeingEvacuated();
-            if (isReachable && !effects.isFenced(node)) return false;
+            if (assignment.of(node).isReachable() && !effects.isFenced(node)) return false;
         }
         return true;
     }

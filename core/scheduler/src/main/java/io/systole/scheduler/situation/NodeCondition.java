@@ -104,6 +104,11 @@ public record NodeCondition(
                 && fencing.flatMap(FencingDemand::evacuateUntil).isPresent();
     }
 
+    /// Whether the node can still run operations: it is clean, or is being evacuated.
+    public boolean isReachable() {
+        return isClean() || isBeingEvacuated();
+    }
+
     /// Whether the node is to be emptied although nothing has failed.
     public boolean isDrained() {
         return shuttingDown || (standby() && !standbyOnFail());

@@ -135,6 +135,14 @@ public interface Situation {
                 : timeout;
     }
 
+    /// Whether the resource is active, has not failed, and is not lost with its node.
+    default boolean isServing(Primitive resource) {
+        ResourceActivity activity = of(resource);
+        return activity.isActive()
+                && !activity.failed()
+                && activity.active().stream().allMatch(node -> of(node).isReachable());
+    }
+
     default Instant now() {
         return inventory().now();
     }

@@ -215,9 +215,9 @@ final class ImpactJudge {
                 .anyMatch(need -> need.of().stream().noneMatch(it -> serves(it, need.of())));
     }
 
-    /// Pacemaker overlooks that a set is down if its last member has failed.
+    /// Pacemaker overlooks that a set is down if its last member has failed, or is lost.
     private boolean serves(Primitive one, List<Primitive> alternatives) {
-        return facts.runs(one) && (alternatives.size() == 1 || !facts.of(one).failed());
+        return alternatives.size() == 1 ? facts.runs(one) : facts.isHealthy(one);
     }
 
     /// Whether a dependency becomes unavailable, and whether that is necessary in turn.
