@@ -20,6 +20,7 @@ import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.precedence.DisplacedStops;
 import io.systole.scheduler.recovery.AwaitedServices;
 import io.systole.scheduler.service.ServiceWait;
 import io.systole.scheduler.situation.Situation;
@@ -30,6 +31,7 @@ import io.systole.scheduler.verification.VerifiedGraph;
 import io.systole.transition.GraphDiagram;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,7 +96,7 @@ public final class Schedule {
         this.explanation = explanation;
     }
 
-    /// Returns the starts (*boots*) that are postponed to the next transition, and all that waits for them.
+    /// Returns the starts (*boots*) that are postponed to the next transition, the stops that make room for them, and all that waits for these.
     /// [PostponedBoots] decides which, for example the start of a dependency whose running dependant can't be stopped yet.
     /// The explanation still includes the postponed actions.
     private Set<PlannedAction> postponedBoots() {
@@ -108,7 +110,10 @@ public final class Schedule {
                 starts.stream()
                         .filter(it -> it.primitive().filter(postponed::contains).isPresent())
                         .toList();
-        return boots.isEmpty() ? Set.of() : new PlanPaths(whole).withSuccessors(boots);
+        if (boots.isEmpty()) return Set.of();
+        var waiting = new ArrayList<>(boots);
+        waiting.addAll(new DisplacedStops(whole, analysis::isDisplaced).before(boots));
+        return new PlanPaths(whole).withSuccessors(waiting);
     }
 
     /// Returns the transition graph. It is built on first use, because some callers only want to know what would change.

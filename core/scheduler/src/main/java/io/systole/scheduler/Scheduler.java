@@ -35,7 +35,7 @@ import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
-import io.systole.scheduler.precedence.DisplacedAfterFencing;
+import io.systole.scheduler.precedence.DisplacedStops;
 import io.systole.scheduler.precedence.MigrationPriority;
 import io.systole.scheduler.precedence.PromotableStopsLast;
 import io.systole.scheduler.preference.Preferences;
@@ -196,9 +196,9 @@ public final class Scheduler {
     /// Adds orders that only save time or a needless stop. They come last, so that they change neither the actions nor the impact.
     private ActionPlan withOptionalOrders(ImpactAnalysis analysis) {
         ActionPlan plan = analysis.plan();
-        // A resource that gives way to a recovery stops only once the fencing has succeeded.
+        // A resource that gives way to a recovery stops only once that recovery is certain.
         if (input.policy().has(Behavior.HOLD_WITHOUT_CONSENT))
-            plan = DisplacedAfterFencing.order(plan, analysis::isDisplaced);
+            plan = new DisplacedStops(plan, analysis::isDisplaced).afterFencingAndProbes(situation);
         // A lost ticket may be the cause of a demotion, which then must not wait.
         if (input.policy().has(Behavior.STOP_PROMOTABLE_LAST)
                 && constraints.ticketEffects().isEmpty())
