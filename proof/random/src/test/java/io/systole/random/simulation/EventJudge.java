@@ -9,9 +9,11 @@ import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -54,7 +56,17 @@ final class EventJudge {
     }
 
     void atRest() {
-        announced.forEach(this::reject);
+        announced.stream().filter(it -> !isQueued(it)).forEach(this::reject);
+    }
+
+    /// A new DC is idle while a migration of a former one still runs.
+    private boolean isQueued(ClusterEvent.MigrationBegan migration) {
+        return cluster.host(migration.source()).calls().stream()
+                .map(SimulatedHost.Call::call)
+                .anyMatch(it ->
+                        it.is(Task.MIGRATE_TO)
+                                && it.resource().equals(migration.resource())
+                                && it.partner().equals(Optional.of(migration.target())));
     }
 
     private void changed(Element document) {
