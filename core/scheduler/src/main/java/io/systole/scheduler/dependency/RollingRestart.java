@@ -61,10 +61,11 @@ record RollingRestart(
     }
 
     private boolean isRedefined(Resource resource) {
-        return resource.primitives().stream().anyMatch(drift::isRedefined);
+        return resource.primitives().stream()
+                .anyMatch(it -> drift.isRedefined(it) && assignment.isManaged(it));
     }
 
-    /// Returns the movers that can be staggered. If the minimum is up now, the resources that are down and get a node come
+    /// Returns the movers that can be staggered. If the minimum is up now, the resources that are down or have failed, and get a node, come
     /// before them.
     private List<Resource> inTurn(Ordering.AtLeast ordering) {
         List<Resource> started =
@@ -78,9 +79,12 @@ record RollingRestart(
     }
 
     private boolean comesUp(Resource resource) {
-        return !situation.of(resource).isActive()
-                && !waitsForSiblings(resource)
-                && resource.primitives().stream().allMatch(it -> assignment.node(it).isPresent());
+        return !waitsForSiblings(resource)
+                && resource.primitives().stream()
+                        .allMatch(it ->
+                                !situation.isServing(it)
+                                        && assignment.isManaged(it)
+                                        && assignment.node(it).isPresent());
     }
 
     /// Whether the resource is healthy, and is stopped and started without waiting for other instances.

@@ -211,13 +211,17 @@ final class ImpactJudge {
 
     boolean hasLostDependency(Primitive resource) {
         return needs.of(resource).stream()
-                .filter(need -> !need.of().isEmpty())
-                .anyMatch(need -> need.of().stream().noneMatch(it -> serves(it, need.of())));
+                .anyMatch(
+                        need -> need.of().stream().noneMatch(facts::runs) && !need.of().isEmpty());
     }
 
-    /// Pacemaker overlooks that a set is down if its last member has failed, or is lost.
-    private boolean serves(Primitive one, List<Primitive> alternatives) {
-        return alternatives.size() == 1 ? facts.runs(one) : facts.isHealthy(one);
+    /// It needs a minimum of a set or a clone, and too few stay up. Pacemaker restarts no dependant for that.
+    boolean hasLostMinimum(Primitive resource) {
+        return needs.of(resource).stream()
+                .filter(needs::isMinimum)
+                .anyMatch(need ->
+                        need.of().stream().filter(it -> !isUnavailable(it)).count()
+                                < need.atLeast());
     }
 
     /// Whether a dependency becomes unavailable, and whether that is necessary in turn.

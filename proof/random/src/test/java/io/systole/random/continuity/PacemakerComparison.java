@@ -163,6 +163,7 @@ record PacemakerComparison(
         return facts.isHealthy(resource)
                 && (judge.hasLostPartner(resource)
                         || judge.hasLostDependency(resource)
+                        || judge.hasLostMinimum(resource)
                         || judge.followsAllowedInterruption(resource, new HashSet<>())
                         || givesWayToShutdown(resource)
                         || judge.necessity(resource).filter(EXCEPTIONS::contains).isPresent());

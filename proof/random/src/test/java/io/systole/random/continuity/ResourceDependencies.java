@@ -62,6 +62,12 @@ final class ResourceDependencies {
         return needs;
     }
 
+    boolean isMinimum(Need need) {
+        return facts.constraints().orderings().stream()
+                .anyMatch(it ->
+                        it instanceof Ordering.AtLeast && it.constraintId().equals(need.by()));
+    }
+
     /// The clones of which it needs a promoted instance.
     List<Resource> promotedFor(Primitive resource) {
         var clones = new ArrayList<Resource>();
