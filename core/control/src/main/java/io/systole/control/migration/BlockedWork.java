@@ -10,6 +10,7 @@ import io.systole.cib.status.RecordedMigration;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.control.edit.CibValues;
 import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
 import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
@@ -158,18 +159,27 @@ final class BlockedWork {
     }
 
     /// Returns whether a failed migration has probably killed the VM. Most VMs keep running when their migration fails. The
-    /// exceptions are a failure on the target, after the guest has left, and a source whose hypervisor no longer has the
-    /// guest.
+    /// exceptions are a failure on the target, after the guest has left, and a source that is lost, or whose hypervisor no longer
+    /// has the guest.
     private boolean isProbablyDead(String vm) {
         if (isReportedAbsent(vm)) return true;
         var reports = MigrationReport.all(latest.document());
-        return OperationHistories.of(latest.document()).migrations(vm).stream()
+        List<RecordedMigration> migrations =
+                OperationHistories.of(latest.document()).migrations(vm);
+        if (migrations.stream().anyMatch(this::hasLostItsSource)) return true;
+        return migrations.stream()
                 .filter(RecordedMigration::hasFailed)
                 .anyMatch(it ->
                         !it.isDeparture()
                                 || (reports.get(it.transitionKey())
                                                 instanceof MigrationReport.Failed failed
                                         && failed.isGuestGone()));
+    }
+
+    private boolean hasLostItsSource(RecordedMigration migration) {
+        return migration.isDeparture()
+                && migration.isPending()
+                && !CibValues.isOnline(latest.document(), new NodeName(migration.host()));
     }
 
     private boolean isReportedAbsent(String vm) {
