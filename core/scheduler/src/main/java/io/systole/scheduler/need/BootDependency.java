@@ -3,6 +3,7 @@ package io.systole.scheduler.need;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.function.Predicate;
@@ -30,10 +31,20 @@ public record BootDependency(List<Resource> members, int minimum) {
         return up >= minimum;
     }
 
+    /// Whether probes must yet show that a primitive runs, although it counts as active.
+    public boolean isInDoubt(Situation situation) {
+        return primitives().stream().anyMatch(it -> isSought(it, situation));
+    }
+
+    private static boolean isSought(Primitive resource, Situation situation) {
+        return situation.of(resource).migration() instanceof MigrationState.Uncertain it
+                && !it.toProbe().isEmpty();
+    }
+
     /// Returns the primitives whose start would be a part of a boot. There are none while the dependency is up without its
-    /// failed and lost primitives.
+    /// primitives that have failed, are lost or are in doubt.
     public List<Primitive> down(Situation situation) {
-        return isUpWith(situation::isServing)
+        return isUpWith(it -> situation.isServing(it) && !isSought(it, situation))
                 ? List.of()
                 : primitives().stream().filter(it -> !situation.of(it).isActive()).toList();
     }

@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 ///
 /// - web can't be stopped yet, because it migrates, or probes must still show where it runs. Such states end by themselves. If
 ///   only an operator can end web's state, db does not wait.
-/// - db is still being probed. After a clean-up db only seems to be down, which is no reason to stop web.
+/// - db is still being probed. After a clean-up db only seems to be down, which is no reason to stop web. Likewise if db
+///   is one of a set, and another member may have survived its migration.
 public final class PostponedBoots {
     private PostponedBoots() {}
 
@@ -42,7 +43,7 @@ public final class PostponedBoots {
             if (situation.of(dependant).failed()) continue;
             for (BootDependency dependency : needs.bootDependenciesOf(dependant)) {
                 List<Primitive> down = dependency.down(situation);
-                if (down.stream().anyMatch(isProbed)
+                if ((down.stream().anyMatch(isProbed) || dependency.isInDoubt(situation))
                         && !isStopped.test(
                                 dependant, situation.currentNode(dependant).orElseThrow()))
                     postponed.addAll(down);
