@@ -127,6 +127,7 @@ final class MinimumOrders {
         for (Event first : ordering.firsts())
             for (Event part : first.parts())
                 if (situation.of(part.resource()).isActive()
+                        && assignment.isManaged(part.resource())
                         && assignment.location(part.resource()).isPresent())
                     orders.add(part, dependant, OrderFlag.PLAIN, OrderFlag.PULLS_THEN);
     }
