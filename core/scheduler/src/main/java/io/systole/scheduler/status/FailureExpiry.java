@@ -1,6 +1,8 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.HistoryOrder;
+import io.systole.cib.status.OperationHistories;
 import io.systole.model.Behavior;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
@@ -25,11 +27,17 @@ final class FailureExpiry {
     private final SituationBuilder builder;
     private final FailureCounts counts;
     private final OperationDigests digests;
+    private final OperationHistories histories;
 
-    FailureExpiry(SituationBuilder builder, FailureCounts counts, OperationDigests digests) {
+    FailureExpiry(
+            SituationBuilder builder,
+            FailureCounts counts,
+            OperationDigests digests,
+            OperationHistories histories) {
         this.builder = builder;
         this.counts = counts;
         this.digests = digests;
+        this.histories = histories;
     }
 
     /// Whether the entry's failure no longer counts. Also requests that the fail count is cleared if necessary.
@@ -87,9 +95,7 @@ final class FailureExpiry {
         // (`on-migration-check-fail=alert`) would be cleared at once.
         if (!entry.isLastFailure() || isAlertOnlyArrivalMonitor(resource, entry)) return false;
         if (!entry.task().equals(Task.START) && !entry.task().equals(Task.MONITOR)) return false;
-        if (entry.isUnexpectedAbsence()
-                && builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
-            return false;
+        if (isOnlySignOfAbsence(resource, node, entry)) return false;
         // The parameters of a bundle's connection may include the address of its container's host,
         // so they can be compared only after placement.
         if (BundleAddress.dependsOnHost(
@@ -102,6 +108,13 @@ final class FailureExpiry {
             case DIFFERS, RESTART -> true;
             case SAME, UNKNOWN -> false;
         };
+    }
+
+    private boolean isOnlySignOfAbsence(Primitive resource, Node node, HistoryEntry entry) {
+        return entry.isUnexpectedAbsence()
+                && builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+                && histories.entries(node.name().value(), builder.of(resource).name()).stream()
+                        .noneMatch(it -> it.isCompleted() && HistoryOrder.isNewer(it, entry));
     }
 
     private static boolean isAlertOnlyArrivalMonitor(Primitive resource, HistoryEntry entry) {

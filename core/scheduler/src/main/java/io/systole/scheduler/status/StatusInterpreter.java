@@ -52,7 +52,7 @@ final class StatusInterpreter {
         this.remoteNodes = new RemoteNodeConditions(builder);
         this.resolver = resolver;
         this.requests = new RecoveryRequests(builder, fencing);
-        var expiry = new FailureExpiry(builder, counts, digests);
+        var expiry = new FailureExpiry(builder, counts, digests, status);
         var domains = new DomainReports(inventoryBuilder, status);
         this.migrations = new ProbedMigrations(builder, status, domains);
         this.states = new MigrationStates(builder, status, migrations, domains);
