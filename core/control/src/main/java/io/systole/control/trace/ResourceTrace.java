@@ -159,7 +159,8 @@ public final class ResourceTrace {
                 if (operation.hasSucceeded()) found(operation);
                 else if (operation.isPending()) return Optional.empty();
                 else if (!operation.saysStopped()) {
-                    if (operation.isRecurring() && !operation.saysAbsent()) ends.doubtCrash(host);
+                    if (operation.isRecurring() && !operation.saysAbsent())
+                        ends.doubtCrash(host, operation.entry().interval());
                 } else if (!mayMiss && !withoutDefinition.contains(host)) missed(operation);
                 return inferArrival(operation);
             }
@@ -268,6 +269,7 @@ public final class ResourceTrace {
     private void missed(PastOperation monitor) {
         NodeName host = monitor.host();
         starts.remove(host);
+        if (monitor.isRecurring()) ends.noteAbsence(monitor.entry().interval());
         migrations.answer(host, Source.LEFT);
         PendingStop stop = stops.remove(host);
         if (stop != null) end(host, Cause.STOPPED, stop.began());
