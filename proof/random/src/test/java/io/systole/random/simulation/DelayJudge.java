@@ -156,10 +156,18 @@ final class DelayJudge {
                 && !health.unwatched.contains(vm);
     }
 
+    private boolean isOrderedAfter(String vm, String first) {
+        return layout.dependencies().stream()
+                        .anyMatch(it -> it.then().equals(vm) && it.first().equals(first))
+                || layout.redundantDependencies().stream()
+                        .anyMatch(it -> it.then().equals(vm) && it.firsts().contains(first));
+    }
+
     /// The migration may make room for the VM, or take another VM off storage that has failed. A VM also waits for
-    /// as long as a dependency does that is down.
+    /// as long as a dependency does that is down. One whose start has failed holds up no request for its dependency.
     private boolean mayNeed(String vm, AgentCall migration) {
         return layout.hasUtilization()
+                || (health.failedStarts.contains(vm) && isOrderedAfter(vm, migration.resource()))
                 || layout.bound().containsAll(List.of(vm, migration.resource()))
                 || layout.disks().stream()
                         .anyMatch(it ->

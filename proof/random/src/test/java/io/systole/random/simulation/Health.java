@@ -18,6 +18,9 @@ final class Health {
     /// Those that have ever been [#faulty].
     final Set<String> everFaulty = new HashSet<>();
 
+    /// Those of which a start has failed.
+    final Set<String> failedStarts = new HashSet<>();
+
     record Place(String resource, NodeName host) {}
 
     final Set<Place> banned = new HashSet<>();
