@@ -102,7 +102,9 @@ final class DelayJudge {
             }
         if (!health.isSupervised || !isOnlyMigrating || migrations.isEmpty()) return;
         for (String vm : layout.machines())
-            if (isNoticeablyDown(vm) && migrations.stream().noneMatch(it -> mayNeed(vm, it)))
+            if (isNoticeablyDown(vm)
+                    && !awaitsStrandedPartner(vm)
+                    && migrations.stream().noneMatch(it -> mayNeed(vm, it)))
                 delays.merge(vm, time, Duration::plus);
     }
 
@@ -154,6 +156,15 @@ final class DelayJudge {
         return cluster.running().hosts(vm).isEmpty()
                 && layout.monitored().contains(vm)
                 && !health.unwatched.contains(vm);
+    }
+
+    /// It can't start on a drained host, where a VM that it may have to run with stays after a failed migration.
+    private boolean awaitsStrandedPartner(String vm) {
+        return layout.bound().contains(vm)
+                && health.failedDepartures.entrySet().stream()
+                        .filter(it -> health.drained.contains(it.getValue()))
+                        .filter(it -> cluster.running().runs(it.getKey(), it.getValue()))
+                        .anyMatch(it -> layout.bound().contains(it.getKey()));
     }
 
     private boolean isOrderedAfter(String vm, String first) {
