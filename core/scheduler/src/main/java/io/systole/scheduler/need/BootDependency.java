@@ -16,11 +16,6 @@ public record BootDependency(List<Resource> members, int minimum) {
         return members.stream().flatMap(it -> it.primitives().stream()).toList();
     }
 
-    /// Whether the dependency may stay up while one of its primitives is down.
-    public boolean isRedundant() {
-        return members.size() > minimum || members.stream().anyMatch(Clone.class::isInstance);
-    }
-
     /// Whether the dependency is up if these primitives are.
     public boolean isUpWith(Predicate<Primitive> isUp) {
         int up = 0;
@@ -41,11 +36,20 @@ public record BootDependency(List<Resource> members, int minimum) {
                 && !it.toProbe().isEmpty();
     }
 
-    /// Returns the primitives whose start would be a part of a boot. There are none while the dependency is up without its
-    /// primitives that have failed, are lost or are in doubt.
+    /// Returns the primitives that are down, and whose start would be a part of a boot.
     public List<Primitive> down(Situation situation) {
-        return isUpWith(it -> situation.isServing(it) && !isSought(it, situation))
+        return booting(situation).stream().filter(it -> !situation.of(it).isActive()).toList();
+    }
+
+    /// Returns the primitives whose start or restart would be a part of a boot. Of a clone or a set, there are none while
+    /// enough members have not failed, and are neither lost nor in doubt.
+    public List<Primitive> booting(Situation situation) {
+        boolean isRedundant =
+                members.size() > minimum || members.stream().anyMatch(Clone.class::isInstance);
+        if (!isRedundant) return primitives();
+        Predicate<Primitive> serves = it -> situation.isServing(it) && !isSought(it, situation);
+        return isUpWith(serves)
                 ? List.of()
-                : primitives().stream().filter(it -> !situation.of(it).isActive()).toList();
+                : primitives().stream().filter(serves.negate()).toList();
     }
 }

@@ -63,10 +63,7 @@ public final class PostponedBoots {
         var seen = new HashSet<>(notStoppable);
         while (!notStoppable.isEmpty())
             for (BootDependency dependency : needs.bootDependenciesOf(notStoppable.poll())) {
-                postponed.addAll(
-                        dependency.isRedundant()
-                                ? dependency.down(situation)
-                                : dependency.primitives());
+                postponed.addAll(dependency.booting(situation));
                 for (Primitive part : dependency.primitives())
                     if (situation.of(part).isActive() && seen.add(part)) notStoppable.add(part);
             }
