@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Never worse than Pacemaker: on the same input, `continuity` stops no healthy resource that the policy `pacemaker` keeps
 /// running or migrates live. Where resources compete for room, it may lose others than Pacemaker, but not more, and that includes
@@ -71,13 +72,14 @@ record PacemakerComparison(
         List<Loss> ours = losses(it -> ourHarm(it).filter(_ -> !isException(it)));
         if (ours.isEmpty()) return;
         var stock = new StockPlan(facts, Scheduler.schedule(cib, now, Policy.PACEMAKER));
-        List<Loss> theirs =
-                losses(it ->
-                        theirHarm(it, stock)
-                                .filter(_ -> ourHarm(it).isEmpty() || !isException(it)));
+        // An exception is left out on both sides, unless Pacemaker harms it more.
+        Predicate<Primitive> counts =
+                it -> ourHarm(it).isEmpty() || !isException(it) || isSpared(it, stock);
+        List<Loss> allOurs = losses(it -> ourHarm(it).filter(_ -> counts.test(it)));
+        List<Loss> theirs = losses(it -> theirHarm(it, stock).filter(_ -> counts.test(it)));
         boolean losesMore =
                 Arrays.compare(
-                                ours.toArray(Loss[]::new),
+                                allOurs.toArray(Loss[]::new),
                                 theirs.toArray(Loss[]::new),
                                 Loss.BY_WEIGHT)
                         > 0;
@@ -91,6 +93,12 @@ record PacemakerComparison(
             if (isWorse && !stock.takesFromUnmanaged())
                 breaches.accept(new Breach(Promise.NEVER_WORSE, resource.id(), describe(loss)));
         }
+    }
+
+    /// A VM that we only restart, and that Pacemaker stops.
+    private boolean isSpared(Primitive resource, StockPlan stock) {
+        return ourHarm(resource).equals(Optional.of(Harm.VM_RESTARTS))
+                && theirHarm(resource, stock).equals(Optional.of(Harm.VM_STOPS));
     }
 
     private String describe(Loss loss) {
