@@ -11,12 +11,10 @@ import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 
 /// Draws the life of one cluster from one seed: changes by the operator, crashes, lost hosts, and agents that fail, hang or lie.
@@ -76,8 +74,8 @@ final class RandomSimulation {
     private final Layout layout;
     private final Map<String, Integer> alarms = new HashMap<>();
 
-    /// Their stops don't fail: only an operator could end the former guest then.
-    private final Set<String> replaced = new HashSet<>();
+    /// No stop fails meanwhile, nor that of a dependant: without fencing, only an operator could end the former guest then.
+    private boolean isReplacingGuest;
 
     private int changes;
     private boolean wasAnyUnmanaged;
@@ -182,8 +180,7 @@ final class RandomSimulation {
                 case 3 -> new Fault.Hangs();
                 default -> new Fault.Fails(Done.NOTHING);
             };
-        boolean isHarmless =
-                call.is(Task.STOP) && (random.nextInt(4) > 0 || replaced.contains(call.resource()));
+        boolean isHarmless = call.is(Task.STOP) && (random.nextInt(4) > 0 || isReplacingGuest);
         return isHarmless
                 ? new Fault.Slow(Duration.ofSeconds(random.nextInt(10)))
                 : new Fault.Fails(Done.NOTHING);
@@ -285,6 +282,7 @@ final class RandomSimulation {
                 random.nextInt(3) == 0
                         && judged.isSettled()
                         && !wasAnyUnmanaged
+                        && judged.health().unclean.isEmpty()
                         && !judged.health().everFailed.contains(machine)
                         && cluster.hosts().stream().allMatch(SimulatedHost::isUp);
         judged.apply(
@@ -293,9 +291,9 @@ final class RandomSimulation {
                 isOtherGuest ? "config" : "migration_speed",
                 ++changes);
         if (!isOtherGuest) return;
-        replaced.add(machine);
+        isReplacingGuest = true;
         pass(Duration.ofMinutes(10));
-        replaced.remove(machine);
+        isReplacingGuest = false;
     }
 
     private void undrain() {
