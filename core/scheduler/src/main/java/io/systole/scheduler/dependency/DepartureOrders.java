@@ -5,6 +5,7 @@ import io.systole.scheduler.constraint.Ordering;
 import io.systole.scheduler.constraint.Ordering.Event;
 import io.systole.scheduler.constraint.Ordering.Force;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.ServingInstances;
@@ -91,8 +92,10 @@ record DepartureOrders(
             // stopped, for example because it is the same instance.
             boolean lacksOverlap =
                     targetStartsAfterStops
-                            || (usedOnTarget.contains(server)
-                                    && !handover.startsBeforeStop(server));
+                            || usedOnTarget.stream()
+                                    .anyMatch(it ->
+                                            isSameInstance(it, server)
+                                                    && !handover.startsBeforeStop(it));
             // Instances on other nodes stay up and serve the dependant, so this one need not wait.
             if (lacksOverlap && servedBy == ServedBy.OTHER_NODES) continue;
             // If the instance migrates away, too, it leaves only after the dependant has arrived.
@@ -119,6 +122,14 @@ record DepartureOrders(
                 new Event(dependantStop.resource(), dependantStop.task().inverse().orElseThrow()),
                 OrderFlag.PLAIN,
                 OrderFlag.PULLS_THEN);
+    }
+
+    /// Whether the one primitive is the other, or is a member of the same instance of a cloned group.
+    private static boolean isSameInstance(Primitive one, Primitive other) {
+        return one == other
+                || (one.top() instanceof Clone
+                        && one.parent().orElseThrow() instanceof Group group
+                        && group.includes(other));
     }
 
     private boolean staysOnItsNode(Primitive user) {
