@@ -12,8 +12,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// Recoveries are timely, and no wait of our own blocks the cluster.
@@ -41,6 +43,12 @@ final class DelayJudge {
     private final Map<String, Duration> delays = new HashMap<>();
     private final Map<String, List<Instant>> starts = new HashMap<>();
     private final Map<String, Instant> deathsInMigration = new HashMap<>();
+
+    /// The VMs whose last call was a `migrate_to`.
+    private final Set<String> justMigrated = new HashSet<>();
+
+    /// Those for which a new DC had queued that call behind the migration of a former one.
+    private final Set<String> queued = new HashSet<>();
 
     /// The drained hosts that were up at the last look.
     private List<NodeName> drained = List.of();
@@ -120,6 +128,10 @@ final class DelayJudge {
     }
 
     void called(AgentCall call) {
+        if (!call.is(Task.MIGRATE_TO)) {
+            justMigrated.remove(call.resource());
+            queued.remove(call.resource());
+        } else if (!justMigrated.add(call.resource())) queued.add(call.resource());
         if (!call.is(Task.START)) return;
         health.unwatched.remove(call.resource());
         Duration delay = delays.remove(call.resource());
@@ -149,6 +161,7 @@ final class DelayJudge {
         return !health.leaving.contains(source)
                 && !health.unclean.contains(source)
                 && !health.hanging.contains(migration.call().resource())
+                && !queued.contains(migration.call().resource())
                 && migration.began().isAfter(health.lastControllerLoss);
     }
 
