@@ -37,7 +37,7 @@ public final class PlanSettler {
             // A migration waits until its target is ready, and keeps its colocations satisfied. A
             // stop waits for the probes of the resource's dependencies and local dependants.
             new MigrationTargetOrders(draft, assignment).add();
-            new ColocatedMigrations(draft, needs).add(assignment);
+            new ColocatedMigrations(draft, situation, needs).add(assignment);
             ProbesBeforeStops.add(draft, planning.situation(), needs);
         }
 

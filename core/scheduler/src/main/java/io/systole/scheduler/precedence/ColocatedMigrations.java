@@ -1,6 +1,7 @@
 package io.systole.scheduler.precedence;
 
 import io.systole.model.Task;
+import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -12,6 +13,7 @@ import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
 /// Adds orders that keep a mandatory colocation satisfied during a live migration, even without an ordering constraint. Only the
@@ -19,7 +21,7 @@ import java.util.Optional;
 ///
 /// Example: `web` must run with `disk`, and migrates. The migration may fail, so `disk` stays on the source until `web` has left.
 /// On the target, `disk` is ready before `web` arrives. If both migrate live, both stay up and neither waits for the other.
-public record ColocatedMigrations(PlanDraft draft, Needs needs) {
+public record ColocatedMigrations(PlanDraft draft, Situation situation, Needs needs) {
     public void add(Assignment assignment) {
         for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::add);
     }
@@ -39,7 +41,7 @@ public record ColocatedMigrations(PlanDraft draft, Needs needs) {
         relate(
                 actionOn(from, dependant, Task.STOP),
                 actionOn(from, partner, need.promoted() ? Task.DEMOTE : Task.STOP)
-                        .filter(it -> !it.abortsMigration()),
+                        .filter(it -> !it.abortsMigration() && !isRecoveredOn(to, partner)),
                 OrderFlag.LEAVES_FIRST);
 
         // The migration needs the partner's start on the target (GATE), unless the partner migrates
@@ -49,6 +51,14 @@ public record ColocatedMigrations(PlanDraft draft, Needs needs) {
                 actionOn(from, dependant, Task.MIGRATE_TO),
                 OrderFlag.GATE,
                 OrderFlag.FIRST_NOT_MIGRATING);
+    }
+
+    /// Whether the partner has failed, and starts again on the node. Unless it is a clone, it must stop before that, so
+    /// waiting for the migration would only turn it into a restart.
+    private boolean isRecoveredOn(Node node, Primitive partner) {
+        return situation.of(partner).failed()
+                && !(partner.top() instanceof Clone)
+                && actionOn(node, partner, Task.START).isPresent();
     }
 
     private Optional<Action> actionOn(Node node, Primitive resource, Task task) {
