@@ -44,11 +44,11 @@ final class DelayJudge {
     private final Map<String, List<Instant>> starts = new HashMap<>();
     private final Map<String, Instant> deathsInMigration = new HashMap<>();
 
-    /// The VMs whose last call was a `migrate_to`.
-    private final Set<String> justMigrated = new HashSet<>();
+    /// The VMs whose last call on a host was a `migrate_to`.
+    private final Set<Health.Place> justMigrated = new HashSet<>();
 
     /// Those for which a new DC had queued that call behind the migration of a former one.
-    private final Set<String> queued = new HashSet<>();
+    private final Set<Health.Place> queued = new HashSet<>();
 
     /// The drained hosts that were up at the last look.
     private List<NodeName> drained = List.of();
@@ -127,11 +127,12 @@ final class DelayJudge {
         drained = health.drained.stream().filter(it -> cluster.host(it).isUp()).toList();
     }
 
-    void called(AgentCall call) {
+    void called(AgentCall call, NodeName host) {
+        var place = new Health.Place(call.resource(), host);
         if (!call.is(Task.MIGRATE_TO)) {
-            justMigrated.remove(call.resource());
-            queued.remove(call.resource());
-        } else if (!justMigrated.add(call.resource())) queued.add(call.resource());
+            justMigrated.remove(place);
+            queued.remove(place);
+        } else if (!justMigrated.add(place)) queued.add(place);
         if (!call.is(Task.START)) return;
         health.unwatched.remove(call.resource());
         Duration delay = delays.remove(call.resource());
@@ -161,7 +162,7 @@ final class DelayJudge {
         return !health.leaving.contains(source)
                 && !health.unclean.contains(source)
                 && !health.hanging.contains(migration.call().resource())
-                && !queued.contains(migration.call().resource())
+                && !queued.contains(new Health.Place(migration.call().resource(), source))
                 && migration.began().isAfter(health.lastControllerLoss);
     }
 

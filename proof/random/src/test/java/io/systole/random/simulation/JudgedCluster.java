@@ -339,7 +339,7 @@ final class JudgedCluster {
         timeline.called(call, host);
         dependencies.update();
         dependencies.called(call, host);
-        delays.called(call);
+        delays.called(call, host);
         crashes.called(call);
         if (call.is(Task.START)) health.unawaited.remove(resource);
         if (call.is(Task.MIGRATE_TO)) checkTarget(resource, host, call.partner().orElseThrow());
