@@ -83,9 +83,9 @@ final class MinimumOrders {
                 // Too few instances stay up, so those that move are restarted in turn, if that
                 // keeps the minimum up.
                 needsRollingRestart = true;
-                // A dependant that moves by stop and start then needs the gate for its start, too.
+                // A dependant that is restarted anyway then needs the gate for its start, too.
                 if (ordering.force() == Force.MANDATORY
-                        && movesByRestart((Primitive) dependant.resource()))
+                        && restartsAnyway((Primitive) dependant.resource()))
                     behindGate.add(dependant);
             }
         }
@@ -132,8 +132,9 @@ final class MinimumOrders {
                     orders.add(part, dependant, OrderFlag.PLAIN, OrderFlag.PULLS_THEN);
     }
 
-    /// Whether the resource changes its node, and can't migrate live.
-    private boolean movesByRestart(Primitive user) {
+    /// Whether the resource has failed, is lost or redefined, or changes its node and can't migrate live.
+    private boolean restartsAnyway(Primitive user) {
+        if (!situation.isServing(user) || rollingRestart.isRedefined(user)) return true;
         var activity = situation.of(user);
         return !activity.migratable()
                 && assignment.node(user).filter(it -> !activity.active().contains(it)).isPresent();

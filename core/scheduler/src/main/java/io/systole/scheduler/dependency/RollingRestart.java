@@ -60,7 +60,7 @@ record RollingRestart(
         return serving.staysUp(first.resource(), first.task()) && !isRedefined(first.resource());
     }
 
-    private boolean isRedefined(Resource resource) {
+    boolean isRedefined(Resource resource) {
         return resource.primitives().stream()
                 .anyMatch(it -> drift.isRedefined(it) && assignment.isManaged(it));
     }
