@@ -2,6 +2,7 @@ package io.systole.scheduler.outage;
 
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.OnMove;
+import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.Interruption.Cause;
 import io.systole.scheduler.situation.Situation;
@@ -29,7 +30,9 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         if (cause.kind().canKeepRunningWithoutDependency()) return Justification.UNASKED;
         boolean consented =
                 cause.isOwn()
-                        ? mayBeStopped(resource) && !staysDownWhileDependencyRuns(resource, cause)
+                        ? mayBeStopped(resource)
+                                && !hasNowhereToRelocate(resource, cause)
+                                && !staysDownWhileDependencyRuns(resource, cause)
                         : mayStopForDependency(resource, cause);
         return consented ? Justification.CONSENTED : Justification.UNASKED;
     }
@@ -48,6 +51,13 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
             case RELOCATE, STOP -> true;
             case LIVE, STAY -> false;
         };
+    }
+
+    /// `on-drain=relocate` lets a VM that can migrate restart elsewhere. Only `stop` lets it stay down.
+    private static boolean hasNowhereToRelocate(Primitive resource, Cause cause) {
+        return resource.isMigratable()
+                && resource.onDrain() == OnDrain.RELOCATE
+                && cause.kind() == InterruptionCause.NO_PLACE;
     }
 
     /// Whether the resource would be stopped and not moved, while a dependency that can migrate keeps running. The default
