@@ -72,6 +72,7 @@ final class DependencyJudge {
         Optional<String> first = dependency.firsts().stream().filter(this::runs).findFirst();
         if (first.isEmpty()) down.add(dependency);
         else if (down.remove(dependency)
+                && dependency.firsts().stream().noneMatch(health::mayBeFrozen)
                 && believed.stream().noneMatch(it -> dependency.firsts().contains(it.resource())))
             noteBoot(first.get(), dependency.then());
     }
