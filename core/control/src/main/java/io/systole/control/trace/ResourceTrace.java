@@ -26,6 +26,7 @@ public final class ResourceTrace {
 
     private final String resource;
     private final Map<NodeName, Instant> lostHosts;
+    private final Set<NodeName> leftHosts;
     private final Consumer<Downtime> ended;
 
     private final Map<NodeName, Presence> presences = new LinkedHashMap<>();
@@ -44,10 +45,16 @@ public final class ResourceTrace {
     private final Map<NodeName, Instant> denials = new HashMap<>();
 
     /// @param lostHosts a view of the hosts that are lost or fenced, with the time
+    /// @param leftHosts a view of those that have shut down
     /// @param ended receives each downtime at its end
-    ResourceTrace(String resource, Map<NodeName, Instant> lostHosts, Consumer<Downtime> ended) {
+    ResourceTrace(
+            String resource,
+            Map<NodeName, Instant> lostHosts,
+            Set<NodeName> leftHosts,
+            Consumer<Downtime> ended) {
         this.resource = resource;
         this.lostHosts = lostHosts;
+        this.leftHosts = leftHosts;
         this.ended = ended;
     }
 
@@ -218,7 +225,10 @@ public final class ResourceTrace {
         if (departure.hasSucceeded()) moveTo(target, departure, departure.ended());
         else if (runsOn(target)) return; // A new DC has repeated a migration that has arrived.
         else {
-            boolean mayArrive = presenceOn(host).mayRun() && !lostHosts.containsKey(target);
+            boolean mayArrive =
+                    presenceOn(host).mayRun()
+                            && !lostHosts.containsKey(target)
+                            && !leftHosts.contains(target);
             presences.put(target, mayArrive ? Presence.POSSIBLE : Presence.LEFTOVER);
             // A migration that has outlasted its target has not arrived.
             if (!departure.isPending()) ends.ruleOut(target);

@@ -11,9 +11,11 @@ import io.systole.model.StepNumber;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The [ResourceTrace]s of all resources, by their ids in the histories. The instances of a clone may share one, so its
@@ -21,6 +23,7 @@ import java.util.TreeMap;
 public final class ResourceTraces {
     private final Map<String, ResourceTrace> traces = new TreeMap<>();
     private final Map<NodeName, Instant> lostHosts = new HashMap<>();
+    private final Set<NodeName> leftHosts = new HashSet<>();
     private final Map<NodeName, String> lastFacts = new HashMap<>();
     private final List<Downtime> ended = new ArrayList<>();
 
@@ -37,13 +40,20 @@ public final class ResourceTraces {
     }
 
     public ResourceTrace of(String resource) {
-        return traces.computeIfAbsent(resource, id -> new ResourceTrace(id, lostHosts, ended::add));
+        return traces.computeIfAbsent(
+                resource, id -> new ResourceTrace(id, lostHosts, leftHosts, ended::add));
     }
 
     public void follow(HostEvent event) {
         switch (event.what()) {
-            case JOINED -> lostHosts.remove(event.host());
-            case LEFT -> traces.values().forEach(it -> it.leave(event.host(), event.at()));
+            case JOINED -> {
+                lostHosts.remove(event.host());
+                leftHosts.remove(event.host());
+            }
+            case LEFT -> {
+                leftHosts.add(event.host());
+                traces.values().forEach(it -> it.leave(event.host(), event.at()));
+            }
             case LOST, FENCED, CONFIRMED_OFF -> {
                 lostHosts.putIfAbsent(event.host(), event.at());
                 traces.values().forEach(it -> it.lose(event.host(), event.at()));
