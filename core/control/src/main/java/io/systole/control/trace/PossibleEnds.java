@@ -1,14 +1,11 @@
 package io.systole.control.trace;
 
 import io.systole.control.trace.Downtime.Cause;
-import io.systole.model.Interval;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// The ways in which a resource may have ended since it was last seen running. There is one for each host that may have had it,
 /// so there are several only after a migration with an unknown result.
@@ -21,9 +18,6 @@ final class PossibleEnds {
     /// The host whose monitor has said "not running", and now reports an error, as for a resource that runs badly.
     private Optional<NodeName> doubted = Optional.empty();
 
-    /// The recurring monitors whose last result is "not running".
-    private final Set<Interval> sayingAbsent = new HashSet<>();
-
     void add(Cause cause, NodeName host, Instant at, boolean wasLikely) {
         ends.add(new End(cause, host, at, wasLikely));
     }
@@ -35,18 +29,11 @@ final class PossibleEnds {
 
     void clear() {
         ends.clear();
-        sayingAbsent.clear();
         trustCrash();
     }
 
-    void noteAbsence(Interval monitor) {
-        sayingAbsent.add(monitor);
-    }
-
-    /// Notes an error of this monitor. It casts no doubt while another one says "not running".
-    void doubtCrash(NodeName host, Interval monitor) {
-        sayingAbsent.remove(monitor);
-        if (isLikely(Cause.CRASHED) && sayingAbsent.isEmpty()) doubted = Optional.of(host);
+    void doubtCrash(NodeName host) {
+        if (isLikely(Cause.CRASHED)) doubted = Optional.of(host);
     }
 
     void trustCrash() {

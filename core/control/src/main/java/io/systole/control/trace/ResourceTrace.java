@@ -166,8 +166,7 @@ public final class ResourceTrace {
                 if (operation.hasSucceeded()) found(operation);
                 else if (operation.isPending()) return Optional.empty();
                 else if (!operation.saysStopped()) {
-                    if (operation.isRecurring() && !operation.saysAbsent())
-                        ends.doubtCrash(host, operation.entry().interval());
+                    if (operation.isRecurring() && !operation.saysAbsent()) ends.doubtCrash(host);
                 } else if (!mayMiss && !withoutDefinition.contains(host)) missed(operation);
                 return inferArrival(operation);
             }
@@ -279,7 +278,6 @@ public final class ResourceTrace {
     private void missed(PastOperation monitor) {
         NodeName host = monitor.host();
         starts.remove(host);
-        if (monitor.isRecurring()) ends.noteAbsence(monitor.entry().interval());
         migrations.answer(host, Source.LEFT);
         PendingStop stop = stops.remove(host);
         if (stop != null) end(host, Cause.STOPPED, stop.began());

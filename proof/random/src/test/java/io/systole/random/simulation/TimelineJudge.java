@@ -18,6 +18,7 @@ import io.systole.model.Task;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.ResourceCounters;
 import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -71,8 +72,6 @@ final class TimelineJudge {
     /// When the last start of each VM was called, in epoch seconds.
     private final Map<String, Long> lastStarts = new HashMap<>();
 
-    private final Map<String, NodeName> lastTargets = new HashMap<>();
-
     /// The attempts after which no result has shown where the guest is.
     private final Map<String, Attempt> inDoubt = new HashMap<>();
 
@@ -109,7 +108,7 @@ final class TimelineJudge {
                 outages(vm).set(outages(vm).size() - 1, new Outage(End.UNNOTICED, true));
                 awaitingNotice.remove(vm);
             } else if (awaitingNotice.contains(vm)) {
-                if (isNoticed(vm, last) && !mayHaveArrived(vm, last))
+                if (isNoticed(vm, last))
                     outages(vm).add(new Outage(End.CRASH, outages(vm).removeLast().isInDoubt()));
                 else if (latest(vm, last).anyMatch(it -> it.task().equals(Task.STOP)))
                     awaitingNotice.remove(vm);
@@ -122,7 +121,6 @@ final class TimelineJudge {
     void called(AgentCall call, NodeName host) {
         String vm = call.resource();
         if (!call.is(Task.MIGRATE_TO) && !call.is(Task.START)) return;
-        call.partner().ifPresent(target -> lastTargets.put(vm, target));
         if (call.is(Task.START)) lastStarts.put(vm, cluster.now().getEpochSecond());
         // The cluster acts before it has learnt of the crash, which the results then obscure.
         if (awaitingNotice.contains(vm) && outages(vm).getLast().end() == End.UNNOTICED)
@@ -165,15 +163,13 @@ final class TimelineJudge {
                 && isNoticed(vm, host);
     }
 
-    /// The guest has died in its migration, and the last operation on the target has failed.
-    private boolean mayHaveArrived(String vm, NodeName source) {
-        NodeName target = lastTargets.get(vm);
-        return outages(vm).getLast().isInDoubt()
-                && target != null
-                && !target.equals(source)
-                && cluster.host(target).isUp()
-                && latest(vm, target)
-                        .anyMatch(it -> !it.succeeded() && it.exitCode() != ExitCode.NOT_RUNNING);
+    /// Its last answer on some host is an error, so the cluster has not found out that it is gone.
+    private boolean isUndecided(String vm) {
+        return cluster.running().hosts(vm).isEmpty()
+                && cluster.hosts().stream()
+                        .filter(SimulatedHost::isUp)
+                        .flatMap(it -> latest(vm, it.name()))
+                        .anyMatch(it -> it.hasFailed() && it.exitCode() != ExitCode.NOT_RUNNING);
     }
 
     /// Its host is lost, or a monitor there has reported that it does not run.
@@ -230,7 +226,11 @@ final class TimelineJudge {
                             .filter(it -> it.resource().equals(vm))
                             .map(Downtime::cause)
                             .toList();
-            if (!fits(shown, outages(vm)))
+            List<Outage> real = outages(vm);
+            boolean mayLackLast =
+                    !real.isEmpty() && real.getLast().end() == End.CRASH && isUndecided(vm);
+            if (!fits(shown, real)
+                    && !(mayLackLast && fits(shown, real.subList(0, real.size() - 1))))
                 broken.accept(
                         "the timeline shows %s for %s, and not %s"
                                 .formatted(shown, vm, outages(vm)));
