@@ -8,6 +8,8 @@ import io.systole.control.workflow.FailedCheckNotes;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.StepNumber;
+import io.systole.model.Task;
+import io.systole.simulated.AgentCall;
 import io.systole.simulated.SimulatedCluster;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -78,6 +80,12 @@ final class CheckJudge {
 
     private int starts(String vm) {
         return cluster.running().counters(vm, cluster.now()).starts();
+    }
+
+    /// Even a start that fails ends the report, which was about the former guest.
+    void called(AgentCall call) {
+        if (call.is(Task.START) && cluster.running().hosts(call.resource()).isEmpty())
+            found.remove(call.resource());
     }
 
     void dismissed(String vm) {

@@ -341,6 +341,7 @@ final class JudgedCluster {
         dependencies.called(call, host);
         delays.called(call, host);
         crashes.called(call);
+        checks.called(call);
         if (call.is(Task.START)) health.unawaited.remove(resource);
         if (call.is(Task.MIGRATE_TO)) checkTarget(resource, host, call.partner().orElseThrow());
         Optional<Fault> chosen = faults.of(call, host);
