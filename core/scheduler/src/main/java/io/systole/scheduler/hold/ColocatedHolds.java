@@ -4,6 +4,7 @@ import io.systole.model.Role;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -54,18 +55,21 @@ record ColocatedHolds(RunningResources running) {
     ///
     /// @param state the VM's unfinished migration, which keeps it on a node
     List<Hold> queuedBehind(Primitive vm, MigrationState state) {
-        var waiting =
-                new Hold(
-                        vm,
-                        state.node().orElseThrow(),
-                        Hold.Strength.KEEP_NODE,
-                        new HoldReason.Migration(state));
+        // Probes may find the VM on any node, so a partner on another one stays until then, too.
+        List<Node> nodes =
+                state instanceof MigrationState.Uncertain && !state.toProbe().isEmpty()
+                        ? running.situation().inventory().nodes()
+                        : List.of(state.node().orElseThrow());
         var holds = new ArrayList<Hold>();
-        companions(waiting)
-                .forEach((partner, tiedBy) -> {
-                    if (!(partner.top() instanceof Clone) && !running.settlesMigration(partner))
-                        holds.add(holdWith(waiting, partner, tiedBy));
-                });
+        for (Node node : nodes) {
+            var waiting =
+                    new Hold(vm, node, Hold.Strength.KEEP_NODE, new HoldReason.Migration(state));
+            companions(waiting)
+                    .forEach((partner, tiedBy) -> {
+                        if (!(partner.top() instanceof Clone) && !running.settlesMigration(partner))
+                            holds.add(holdWith(waiting, partner, tiedBy));
+                    });
+        }
         return holds;
     }
 
