@@ -3,6 +3,7 @@ package io.systole.scheduler.hold;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.InconclusiveChange;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.placement.Hold.Strength;
@@ -19,6 +20,11 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
     public Optional<PlanRestrictions> prevent(Interruption interruption) {
         Primitive resource = interruption.resource();
         Node from = interruption.from();
+        if (mayGetTargetSoon(interruption))
+            return Optional.of(
+                    PlanRestrictions.by(
+                            review.running()
+                                    .hold(resource, HoldReason.Plain.AWAITS_OTHER_MIGRATION)));
         boolean isAssignedToLeavingNode =
                 review.situation().of(from).shuttingDown()
                         && review.assignment().node(resource).filter(from::equals).isPresent();
@@ -29,6 +35,28 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
                         reasonToWait(review.situation().of(resource))
                                 .map(reason -> review.running().hold(resource, strength, reason)))
                 .map(PlanRestrictions::by);
+    }
+
+    /// Whether a VM has no node while resources are held for another VM, whose migration is about to be settled. They may be
+    /// what it needs on a target.
+    private boolean mayGetTargetSoon(Interruption interruption) {
+        Primitive vm = interruption.resource();
+        return interruption.hasNoPlace()
+                && vm.isMigratable()
+                && review.situation().of(interruption.from()).shuttingDown()
+                && review.running().canBeHeld(vm)
+                && review.holds().inPlace().stream()
+                        .anyMatch(it ->
+                                it.reason() instanceof HoldReason.NeededBy need
+                                        && need.user() != vm
+                                        && isAboutToBeSettled(review.situation().of(need.user())));
+    }
+
+    private static boolean isAboutToBeSettled(ResourceActivity activity) {
+        MigrationState state = activity.migration();
+        return activity.requiredNode().isPresent()
+                && !state.isOutOfSight()
+                && !(state instanceof MigrationState.GivenUp);
     }
 
     /// Returns the strength of the hold. The first hold only keeps the resource on its node. If that was not enough because
