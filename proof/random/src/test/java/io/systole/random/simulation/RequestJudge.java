@@ -115,6 +115,12 @@ final class RequestJudge {
                 && !health.hasUnmanaged
                 && !layout.bound().contains(vm)
                 && !layout.staying().contains(vm)
+                && layout.redundantDependencies().stream()
+                        .filter(it -> it.then().equals(vm))
+                        .allMatch(it ->
+                                it.firsts().stream()
+                                        .anyMatch(
+                                                first -> !cluster.running().hosts(first).isEmpty()))
                 && health.everFaulty.stream()
                         .allMatch(it -> layout.machines().contains(it) && !it.equals(vm))
                 && layout.dependencies().stream()
