@@ -7,6 +7,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +35,7 @@ public final class PlanCost {
         SERVICE_RESTARTS,
         SERVICE_RESTARTS_WITHOUT_CONSENT,
         SERVICE_STAYS_DOWN,
+        INSTANCE_STOPS,
         VM_STAYS_DOWN,
         SERVICE_STOPS,
         VM_RESTARTS,
@@ -98,7 +100,12 @@ public final class PlanCost {
     private static Loss lossOf(Interruption it, ImpactAnalysis analysis) {
         boolean isVm = countsAsVm(it.resource());
         Harm harm;
-        if (it.to().isEmpty()) harm = isVm ? Harm.VM_STOPS : Harm.SERVICE_STOPS;
+        if (it.to().isEmpty() && isVm) harm = Harm.VM_STOPS;
+        else if (it.to().isEmpty())
+            harm =
+                    isOneOfSeveral(it.resource(), analysis)
+                            ? Harm.INSTANCE_STOPS
+                            : Harm.SERVICE_STOPS;
         else if (isVm) harm = Harm.VM_RESTARTS;
         else if (it.justification() == Justification.UNASKED)
             harm = Harm.SERVICE_RESTARTS_WITHOUT_CONSENT;
@@ -129,6 +136,16 @@ public final class PlanCost {
                 harm,
                 isAvoidable && !isSurplusInstance(it, analysis),
                 outweighsDrain);
+    }
+
+    /// Whether the resource is an instance of an anonymous clone, of which another keeps running. What uses the instance
+    /// counts as a loss of its own.
+    private static boolean isOneOfSeveral(Primitive resource, ImpactAnalysis analysis) {
+        return !resource.isUnique()
+                && analysis.situation().of(resource).role() != Role.PROMOTED
+                && ServingInstances.interchangeableWith(resource).stream()
+                        .anyMatch(it ->
+                                analysis.situation().isServing(it) && !analysis.interrupts(it));
     }
 
     /// Whether a clone instance on a drained node has nowhere to go, because each usable node keeps or gets an instance of its
