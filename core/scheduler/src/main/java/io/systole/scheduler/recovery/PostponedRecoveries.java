@@ -4,6 +4,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.need.Need;
 import io.systole.scheduler.need.Needs;
@@ -13,7 +14,10 @@ import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.replanning.RunningResources;
 import io.systole.scheduler.situation.Situation;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -57,17 +61,14 @@ public final class PostponedRecoveries {
                         postponed.add(candidate);
             }
         // The third case. A dependency that lacks quorum or its ticket must stop anyway.
-        for (PlannedAction evidence : plan.actions())
-            if (evidence.resource().orElse(null) instanceof Primitive dependant
-                    && showsThatDependantCannotStop(evidence, dependant, plan, situation)) {
-                Predicate<Node> mayHaveDependant =
-                        node -> evidence.isOn(node) || mayRunOn(node, dependant, situation);
-                for (PlannedAction candidate : plan.chosen())
-                    if (takesDownDependency(candidate, dependant, needs)
-                            && candidate.node().filter(mayHaveDependant).isPresent()
-                            && candidate.primitive().filter(running::mustStop).isEmpty())
-                        postponed.add(candidate);
-            }
+        unstoppable(plan, situation)
+                .forEach((dependant, nodes) -> {
+                    for (PlannedAction candidate : plan.chosen())
+                        if (takesDownDependency(candidate, dependant, needs)
+                                && candidate.node().filter(nodes::contains).isPresent()
+                                && candidate.primitive().filter(running::mustStop).isEmpty())
+                            postponed.add(candidate);
+                });
         return postponed.isEmpty() ? postponed : new PlanPaths(plan).withSuccessors(postponed);
     }
 
@@ -100,9 +101,27 @@ public final class PostponedRecoveries {
                 && action.node().filter(node -> situation.of(node).isClean()).isPresent();
     }
 
-    private static boolean mayRunOn(Node node, Primitive dependant, Situation situation) {
-        return situation.of(node).isClean()
-                && situation.of(dependant).migration().possibleNodes().contains(node);
+    /// Returns the managed resources that can't stop now, with the nodes on which they may run.
+    private static Map<Primitive, Set<Node>> unstoppable(ActionPlan plan, Situation situation) {
+        var found = new LinkedHashMap<Primitive, Set<Node>>();
+        for (PlannedAction evidence : plan.actions())
+            if (evidence.resource().orElse(null) instanceof Primitive it
+                    && showsThatDependantCannotStop(evidence, it, plan, situation))
+                found.computeIfAbsent(it, _ -> new HashSet<>()).add(evidence.node().orElseThrow());
+        // A VM in doubt may wait for a report, or for its next probes.
+        for (Resource resource : situation.inventory().all()) {
+            var activity = situation.of(resource);
+            if (resource instanceof Primitive it
+                    && activity.isLocationUncertain()
+                    && !activity.migration().isOutOfSight()
+                    && activity.managed()
+                    && !activity.blocked()) found.putIfAbsent(it, new HashSet<>());
+        }
+        found.forEach((resource, nodes) ->
+                situation.of(resource).migration().possibleNodes().stream()
+                        .filter(it -> situation.of(it).isClean())
+                        .forEach(nodes::add));
+        return found;
     }
 
     /// Whether the action stops or demotes a resource that `dependant` needs by an ordering. A demotion counts only if the
