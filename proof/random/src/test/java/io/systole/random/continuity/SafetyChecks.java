@@ -150,7 +150,9 @@ final class SafetyChecks {
                 for (Primitive resident : residents) {
                     boolean gone =
                             goneFrom(resident, node).stream()
-                                    .anyMatch(it -> changes.isBefore(it, last.step()));
+                                    .anyMatch(it ->
+                                            changes.isBefore(it, last.step())
+                                                    || awaitsUrgent(last, it));
                     if (gone) load -= amount(resident.utilization(), kind);
                 }
                 for (Arrival other : arrivals) {
@@ -167,6 +169,16 @@ final class SafetyChecks {
                                             .formatted(node, kind, load, capacity)));
             }
         }
+    }
+
+    /// The departure can come only after a VM has left a host that shuts down or is evacuated. `docs/reference/limits.md` names this.
+    private boolean awaitsUrgent(Arrival arrival, Step departure) {
+        return changes.isBefore(arrival.step(), departure)
+                && arrival.step().operation().equals(Task.MIGRATE_TO)
+                && facts.home(arrival.resource())
+                        .map(facts.situation()::of)
+                        .filter(it -> it.shuttingDown() || it.isBeingEvacuated())
+                        .isPresent();
     }
 
     static int amount(Map<String, String> amounts, String kind) {
