@@ -2,6 +2,7 @@ package io.systole.random.continuity;
 
 import io.systole.cib.Cib;
 import io.systole.model.Policy;
+import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.random.continuity.Breach.Promise;
 import io.systole.scheduler.Scheduler;
@@ -86,6 +87,7 @@ record PacemakerComparison(
         for (Loss loss : ours) {
             Primitive resource = loss.resource();
             if (theirHarm(resource, stock).isPresent()) continue;
+            if (!loss.harm().isStop() && needsSwitchoverOfDrain(resource, stock)) continue;
             boolean isWorse =
                     facts.competesForRoom(resource)
                             ? losesMore && stock.isPossible()
@@ -99,6 +101,19 @@ record PacemakerComparison(
     private boolean isSpared(Primitive resource, StockPlan stock) {
         return ourHarm(resource).equals(Optional.of(Harm.VM_RESTARTS))
                 && theirHarm(resource, stock).equals(Optional.of(Harm.VM_STOPS));
+    }
+
+    /// It must run with a promoted instance that we keep on a drained host, and Pacemaker restarts a VM for the switchover.
+    private boolean needsSwitchoverOfDrain(Primitive resource, StockPlan stock) {
+        return facts.constraints().thisWith(resource.top()).stream()
+                        .filter(it -> it.primaryRole() == Role.PROMOTED)
+                        .flatMap(it -> it.primary().primitives().stream())
+                        .filter(it -> facts.of(it).role() == Role.PROMOTED)
+                        .filter(it -> changes.all(it, Task.DEMOTE).isEmpty())
+                        .flatMap(it -> facts.home(it).stream())
+                        .anyMatch(it -> facts.situation().of(it).isDrained())
+                && facts.primitives().stream()
+                        .anyMatch(it -> theirHarm(it, stock).equals(Optional.of(Harm.VM_RESTARTS)));
     }
 
     private String describe(Loss loss) {
