@@ -192,7 +192,9 @@ final class StatusJudge {
                         .toList();
         if (hosts.isEmpty()) return;
         var before = new LinkedHashMap<String, Integer>();
-        running().forEach(resource -> before.put(resource, interruptions(resource)));
+        running().stream()
+                .filter(this::hasItsDependencies)
+                .forEach(resource -> before.put(resource, interruptions(resource)));
         hosts.forEach(cluster.membership()::shutDown);
         recover();
         before.forEach((resource, count) -> {
@@ -219,6 +221,14 @@ final class StatusJudge {
         return health.isSupervised
                 && !cluster.migrations().isEmpty()
                 && health.incompatible.isEmpty();
+    }
+
+    /// A dependency that has died unnoticed restarts its dependants whenever the cluster finds that out.
+    private boolean hasItsDependencies(String resource) {
+        return layout.dependencies().stream()
+                .filter(it -> it.then().equals(resource) && it.restarts())
+                .map(Dependency::first)
+                .allMatch(it -> !cluster.running().hosts(it).isEmpty() && hasItsDependencies(it));
     }
 
     private int interruptions(String resource) {
