@@ -103,7 +103,7 @@ record PacemakerComparison(
                 && theirHarm(resource, stock).equals(Optional.of(Harm.VM_STOPS));
     }
 
-    /// It must run with a promoted instance that we keep on a drained host, and Pacemaker restarts a VM for the switchover.
+    /// It must run with a promoted instance that we keep on a drained host, and Pacemaker interrupts a VM for the switchover.
     private boolean needsSwitchoverOfDrain(Primitive resource, StockPlan stock) {
         return facts.constraints().thisWith(resource.top()).stream()
                         .filter(it -> it.primaryRole() == Role.PROMOTED)
@@ -113,7 +113,10 @@ record PacemakerComparison(
                         .flatMap(it -> facts.home(it).stream())
                         .anyMatch(it -> facts.situation().of(it).isDrained())
                 && facts.primitives().stream()
-                        .anyMatch(it -> theirHarm(it, stock).equals(Optional.of(Harm.VM_RESTARTS)));
+                        .anyMatch(it ->
+                                theirHarm(it, stock)
+                                        .filter(harm -> harm.compareTo(Harm.VM_RESTARTS) >= 0)
+                                        .isPresent());
     }
 
     private String describe(Loss loss) {
