@@ -168,6 +168,7 @@ final class StatusJudge {
     List<NodeName> mayLose() {
         ClusterStatus status = status();
         return status.protection().level() == Protection.Level.PROTECTED
+                        && !status.protection().reason().endsWith("changes are under way")
                 ? status.hosts().stream().map(HostStatus::name).toList()
                 : status.protection().mayLose();
     }
