@@ -96,9 +96,9 @@ public final class Schedule {
         this.explanation = explanation;
     }
 
-    /// Returns the starts (*boots*) that are postponed to the next transition, the stops that make room for them, and all that waits for these.
-    /// [PostponedBoots] decides which, for example the start of a dependency whose running dependant can't be stopped yet.
-    /// The explanation still includes the postponed actions.
+    /// Returns the starts (*boots*) that are postponed to the next transition, the stops that make room for them, and all that
+    /// waits for these. [PostponedBoots] decides which, for example the start of a dependency whose running dependant
+    /// can't be stopped yet. The explanation still includes the postponed actions.
     private Set<PlannedAction> postponedBoots() {
         ActionPlan whole = analysis.plan();
         var starts =

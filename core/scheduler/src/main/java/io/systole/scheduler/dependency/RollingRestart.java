@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Staggers restarts for an ordering constraint that needs a minimum of its `first` resources, under the `continuity` policy. If
-/// too few of these resources stay up, the *movers* take turns: those that move by stop and start, or restart for a changed definition. So the minimum is up at any
-/// time.
+/// too few of these resources stay up, the *movers* take turns: those that move by stop and start, or restart for a changed
+/// definition. So the minimum is up at any time.
 record RollingRestart(
         PlanDraft draft,
         Situation situation,
@@ -65,8 +65,8 @@ record RollingRestart(
                 .anyMatch(it -> drift.isRedefined(it) && assignment.isManaged(it));
     }
 
-    /// Returns the movers that can be staggered. If the minimum is up now, the resources that are down or have failed, and get a node, come
-    /// before them.
+    /// Returns the movers that can be staggered. If the minimum is up now, they follow the resources that are started or
+    /// recovered.
     private List<Resource> inTurn(Ordering.AtLeast ordering) {
         List<Resource> started =
                 ordering.firsts().stream()

@@ -101,8 +101,7 @@ record NodeShutdowns(Situation situation) {
             var activity = situation.of(resource);
             MigrationState state = activity.migration();
             boolean isOnNode = activity.active().contains(node) || state.isStrayOn(node);
-            boolean isLongLasting = state.isOutOfSight() || state instanceof MigrationState.GivenUp;
-            if (isOnNode || !isLongLasting) return true;
+            if (isOnNode || !state.isLongLasting()) return true;
         }
         return false;
     }

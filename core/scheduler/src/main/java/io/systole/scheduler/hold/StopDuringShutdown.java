@@ -3,7 +3,6 @@ package io.systole.scheduler.hold;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.InconclusiveChange;
-import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.placement.Hold.Strength;
@@ -53,10 +52,7 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
     }
 
     private static boolean isAboutToBeSettled(ResourceActivity activity) {
-        MigrationState state = activity.migration();
-        return activity.requiredNode().isPresent()
-                && !state.isOutOfSight()
-                && !(state instanceof MigrationState.GivenUp);
+        return activity.requiredNode().isPresent() && !activity.migration().isLongLasting();
     }
 
     /// Returns the strength of the hold. The first hold only keeps the resource on its node. If that was not enough because

@@ -214,6 +214,11 @@ public sealed interface MigrationState {
         return this instanceof Unseen || this instanceof Stray;
     }
 
+    /// Whether the state does not end within a few transitions: it is out of sight, or has used up its attempts.
+    default boolean isLongLasting() {
+        return isOutOfSight() || this instanceof GivenUp;
+    }
+
     default boolean isStrayOn(Node node) {
         return this instanceof Stray it && it.reporters().contains(node);
     }
