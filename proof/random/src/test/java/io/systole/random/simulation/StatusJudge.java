@@ -174,6 +174,8 @@ final class StatusJudge {
     }
 
     void tryLoss(NodeName host) {
+        // The loss aborts a migration, which the forecast has counted on to make room.
+        if (layout.hasUtilization() && !cluster.migrations().isEmpty()) return;
         if (!mayLose().contains(host)) return;
         List<String> running = running();
         cluster.membership().breakDown(host);
