@@ -107,17 +107,26 @@ public record PlanFaults(
                 .count();
     }
 
-    /// Whether the dependent VM runs without its partner already, and its migration only waits for urgent work.
+    /// Whether the dependent VM runs without its partner already, and its migration only waits for urgent work, or for the
+    /// backoff of its partner's node.
     private static boolean isRepairPostponed(Colocation rule, ImpactAnalysis analysis) {
-        Hold hold = analysis.assignment().holds().holdOf(rule.dependent()).orElse(null);
-        return hold != null
-                && hold.reason() instanceof HoldReason.GivesWay
-                && rule.score().isInfinity()
+        if (!rule.score().isInfinity() || !(rule.dependent() instanceof Primitive vm)) return false;
+        var assignment = analysis.assignment();
+        var activity = analysis.situation().of(vm);
+        Hold hold = assignment.holds().holdOf(vm).orElse(null);
+        boolean givesWay = hold != null && hold.reason() instanceof HoldReason.GivesWay;
+        boolean awaitsBackoff =
+                !activity.failed()
+                        && activity.migrations().avoided().stream()
+                                .anyMatch(it -> hasPartner(it.target(), rule, assignment));
+        Node home = assignment.node(vm).filter(activity.active()::contains).orElse(null);
+        return (givesWay || awaitsBackoff)
+                && home != null
                 && rule.primary().primitives().stream()
                         .map(analysis.situation()::of)
                         .filter(it ->
                                 rule.primaryRole() != Role.PROMOTED || it.role() == Role.PROMOTED)
-                        .noneMatch(it -> it.active().contains(hold.node()));
+                        .noneMatch(it -> it.active().contains(home));
     }
 
     private static long unfitArrivals(ImpactAnalysis analysis) {
