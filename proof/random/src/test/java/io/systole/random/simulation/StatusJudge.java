@@ -152,9 +152,11 @@ final class StatusJudge {
                 cluster.document(), cluster.now(), _ -> Policy.CONTINUITY, cluster.reports());
     }
 
-    /// Without quorum no monitor begins.
+    /// No monitor begins without quorum, or while a failed stop blocks that of the resource.
     private boolean isWatched(String resource) {
-        return hasQuorum() && layout.askedAgain().contains(resource);
+        return hasQuorum()
+                && layout.askedAgain().contains(resource)
+                && (health.unclean.isEmpty() || !awaitsStop(resource));
     }
 
     private ClusterStatus status() {
