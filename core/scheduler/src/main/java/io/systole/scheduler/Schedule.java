@@ -15,6 +15,7 @@ import io.systole.scheduler.need.PostponedBoots;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.plan.ActionPlan;
@@ -96,7 +97,7 @@ public final class Schedule {
         this.explanation = explanation;
     }
 
-    /// Returns the starts (*boots*) that are postponed to the next transition, the stops that make room for them, and all that
+    /// Returns the starts (*boots*) that are postponed to the next transition, the stops that prepare them, and all that
     /// waits for these. [PostponedBoots] decides which, for example the start of a dependency whose running dependant
     /// can't be stopped yet. The explanation still includes the postponed actions.
     private Set<PlannedAction> postponedBoots() {
@@ -113,7 +114,21 @@ public final class Schedule {
         if (boots.isEmpty()) return Set.of();
         var waiting = new ArrayList<>(boots);
         waiting.addAll(new DisplacedStops(whole, analysis::isDisplaced).before(boots));
-        return new PlanPaths(whole).withSuccessors(waiting);
+        var paths = new PlanPaths(whole);
+        waiting.addAll(stopsForBoots(paths.withSuccessors(waiting)));
+        return paths.withSuccessors(waiting);
+    }
+
+    /// Returns the stops of the resources that restart only for the boot of a dependency, if their start is left out.
+    private List<PlannedAction> stopsForBoots(Set<PlannedAction> leftOut) {
+        return analysis.interruptions().stream()
+                .filter(it -> it.cause().kind() == InterruptionCause.DEPENDENCY_STARTS)
+                .map(it -> analysis.chosen(it.resource()))
+                .filter(actions ->
+                        actions.stream().anyMatch(it -> it.is(Task.START) && leftOut.contains(it)))
+                .flatMap(List::stream)
+                .filter(it -> it.is(Task.STOP) && !it.cleansUp())
+                .toList();
     }
 
     /// Returns the transition graph. It is built on first use, because some callers only want to know what would change.
