@@ -61,16 +61,16 @@ final class Tables {
                     planning     | inventory situation drift constraint placement plan
                     probe        | inventory transfer migrationhistory situation placement plan planning
                     migration    | inventory migrationhistory service situation drift placement plan probe
-                    recurring    | inventory alarm situation drift placement plan planning
+                    recurring    | inventory migrationhistory alarm situation drift placement plan planning
                     notification | inventory situation placement plan planning
                     operation    | inventory migrationhistory situation drift constraint placement plan planning migration recurring notification
                     remote       | inventory situation placement plan planning
                     fencing      | inventory migrationhistory situation placement plan planning notification
-                    dependency   | inventory situation constraint placement need plan planning
+                    dependency   | inventory situation drift constraint placement need plan planning
                     precedence   | inventory situation constraint placement need plan planning
                     ordering     | inventory situation constraint placement need plan planning notification precedence
                     graph        | inventory transfer migrationhistory situation placement plan
-                    outage       | inventory migrationhistory hostfact situation drift constraint placement need plan
+                    outage       | inventory transfer migrationhistory hostfact situation drift constraint placement need plan
                     replanning   | inventory migrationhistory hostfact situation constraint placement need outage
                     recovery     | inventory transfer migrationhistory service situation constraint placement need plan precedence outage replanning
                     ban          | inventory hostfact situation constraint placement need plan outage replanning
@@ -127,7 +127,8 @@ final class Tables {
                             xen        | edit report view
                             migration  | edit report view
                             facts      | definition edit report view migration
-                            history    | secret edit report view workflow facts
+                            trace      | edit report facts
+                            history    | secret edit report view workflow facts trace
                             replication | definition edit report . migration facts history
                             load       | edit report view
                             status     | quorum edit report view workflow . text migration load
@@ -137,7 +138,7 @@ final class Tables {
                             plan       | edit report view workflow text status request
                             execution  | quorum edit report view workflow . text history status request plan
                             comparison |
-                            review     | edit view history
+                            review     | edit view trace history
                             diagnosis  | quorum definition edit report view workflow . text migration load status
                             balance    | edit report view workflow text load status request
                             output     | edit report view . text load status why execution
@@ -222,7 +223,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . transfer migrationhistory hostfact service observe verification explain outage
                     simulator  | . remedy audit
-                    control    | . secret quorum definition edit report view workflow access text xen migration facts history replication load status why vm request plan execution comparison review diagnosis balance output
+                    control    | . secret quorum definition edit report view workflow access text xen migration facts trace history replication load status why vm request plan execution comparison review diagnosis balance output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch live journal
                     host       | files protocol ssh helper facts definition precheck load migration
