@@ -1,4 +1,4 @@
-/// Derives what has happened in a cluster from a series of CIBs: events, decisions with their reasons, lost hosts and downtimes.
+/// Derives what has happened in a cluster from a series of CIBs: events, decisions with their reasons, and lost hosts.
 @NullMarked
 package io.systole.control.history;
 
