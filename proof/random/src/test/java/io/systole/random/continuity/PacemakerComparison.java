@@ -89,12 +89,23 @@ record PacemakerComparison(
             if (theirHarm(resource, stock).isPresent()) continue;
             if (!loss.harm().isStop() && needsSwitchoverOfDrain(resource, stock)) continue;
             boolean isWorse =
-                    facts.competesForRoom(resource)
+                    facts.competesForRoom(resource) || sparesPartner(loss, stock)
                             ? losesMore && stock.isPossible()
                             : loss.harm().isStop() && !stock.usesUnfitHost();
             if (isWorse && !stock.takesFromUnmanaged())
                 breaches.accept(new Breach(Promise.NEVER_WORSE, resource.id(), describe(loss)));
         }
+    }
+
+    /// A service moves so that a VM can migrate to it, and Pacemaker interrupts that VM.
+    private boolean sparesPartner(Loss loss, StockPlan stock) {
+        return loss.harm() == Harm.SERVICE_RESTARTS
+                && facts.primitives().stream()
+                        .filter(it -> !changes.all(it, Task.MIGRATE_FROM).isEmpty())
+                        .filter(it -> facts.isHealthy(it) && theirHarm(it, stock).isPresent())
+                        .flatMap(it -> facts.constraints().thisWith(it).stream())
+                        .anyMatch(it ->
+                                it.score().isInfinity() && it.primary().includes(loss.resource()));
     }
 
     /// A VM that we only restart, and that Pacemaker stops.

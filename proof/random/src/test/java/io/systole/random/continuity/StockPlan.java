@@ -107,7 +107,7 @@ final class StockPlan {
                                                 .anyMatch(it -> PlannedChanges.isOn(it, node))));
     }
 
-    /// It goes to a host that can't run it, migrates where that has just failed, is disturbed during its migration, or is moved
+    /// It goes to a host that can't run it or lacks its partner, migrates where that has just failed, is disturbed during its migration, or is moved
     /// against its `on-drain`.
     private boolean isMishandled(Primitive resource) {
         var activity = facts.of(resource);
@@ -125,10 +125,21 @@ final class StockPlan {
         if (isMigrating || isInDoubt(resource))
             return includes(resource, Task.STOP) || !targets.isEmpty();
         return targets.stream().anyMatch(activity.unfit()::exclude)
+                || targets.stream().anyMatch(it -> lacksUnmanagedPartner(resource, it))
                 || (facts.isHealthy(resource)
                         && activity.migrations().avoided().stream()
                                 .anyMatch(it -> targets.contains(it.target())))
                 || (!targets.isEmpty() && isKeptByOnDrain(resource));
+    }
+
+    /// Pacemaker takes a failed probe of the partner for a second copy.
+    private boolean lacksUnmanagedPartner(Primitive resource, Node target) {
+        return facts.constraints().thisWith(resource).stream()
+                .filter(it -> it.score().isInfinity())
+                .anyMatch(it ->
+                        it.primary() instanceof Primitive partner
+                                && !facts.of(partner).managed()
+                                && !facts.of(partner).active().contains(target));
     }
 
     /// The members of a group wait for one that is being looked for.

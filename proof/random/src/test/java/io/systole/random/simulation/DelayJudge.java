@@ -112,6 +112,7 @@ final class DelayJudge {
         for (String vm : layout.machines())
             if (isNoticeablyDown(vm)
                     && !awaitsStrandedPartner(vm)
+                    && !awaitsService(vm)
                     && migrations.stream().noneMatch(it -> mayNeed(vm, it)))
                 delays.merge(vm, time, Duration::plus);
     }
@@ -172,13 +173,18 @@ final class DelayJudge {
                 && !health.unwatched.contains(vm);
     }
 
+    /// An idle cluster waits as long for the service of a dependency.
+    private boolean awaitsService(String vm) {
+        return layout.dependencies().stream()
+                .anyMatch(it -> it.then().equals(vm) && cluster.services().isAwaited(it.first()));
+    }
+
     /// It can't start on a drained host, where a VM that it may have to run with stays after a failed migration.
     private boolean awaitsStrandedPartner(String vm) {
-        return layout.bound().contains(vm)
-                && health.failedDepartures.entrySet().stream()
-                        .filter(it -> health.drained.contains(it.getValue()))
-                        .filter(it -> cluster.running().runs(it.getKey(), it.getValue()))
-                        .anyMatch(it -> layout.bound().contains(it.getKey()));
+        return health.failedDepartures.entrySet().stream()
+                .filter(it -> health.drained.contains(it.getValue()))
+                .filter(it -> cluster.running().runs(it.getKey(), it.getValue()))
+                .anyMatch(it -> layout.arePartners(vm, it.getKey()));
     }
 
     private boolean isOrderedAfter(String vm, String first) {
@@ -193,7 +199,7 @@ final class DelayJudge {
     private boolean mayNeed(String vm, AgentCall migration) {
         return layout.hasUtilization()
                 || (health.failedStarts.contains(vm) && isOrderedAfter(vm, migration.resource()))
-                || layout.bound().containsAll(List.of(vm, migration.resource()))
+                || layout.arePartners(vm, migration.resource())
                 || layout.disks().stream()
                         .anyMatch(it ->
                                 it.machine().equals(migration.resource())

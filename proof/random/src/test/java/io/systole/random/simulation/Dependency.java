@@ -51,6 +51,18 @@ record Dependency(String first, String then, boolean restarts) {
         return found;
     }
 
+    /// The mandatory colocations between such primitives: `then` must run with `first`.
+    static List<Dependency> colocationsIn(Element document) {
+        var found = new ArrayList<Dependency>();
+        for (Element rule :
+                document.selfAndDescendants().filter(it -> it.is("rsc_colocation")).toList())
+            if (rule.attribute("score", "").equals("INFINITY"))
+                for (String first : singles(document, rule.attribute("with-rsc", "")))
+                    for (String then : singles(document, rule.attribute("rsc", "")))
+                        found.add(new Dependency(first, then, /* restarts= */ false));
+        return found;
+    }
+
     private static List<Element> mandatoryOrders(Element document) {
         return document.selfAndDescendants()
                 .filter(it -> it.is("rsc_order"))

@@ -168,6 +168,12 @@ record EventPlayer(
                         || !CibValues.isShuttingDown(cluster.document(), event.host(0)))
                     health.shutdowns.put(event.host(0), now);
                 cluster.membership().shutDown(event.host(0));
+                // An unmanaged guest dies with its host.
+                if (health.hasUnmanaged)
+                    layout.machines().stream()
+                            .filter(it ->
+                                    cluster.running().runs(it, event.host(0)) && hasPausedCopy(it))
+                            .forEach(health.frozen::add);
             }
             case KILL_CONTROLLER -> killController(cluster.host(event.host(0)));
             case BOOT_ALL ->

@@ -2,7 +2,6 @@ package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -15,7 +14,7 @@ import java.util.function.Predicate;
 /// @param monitored    primitives with a recurring monitor
 /// @param askedAgain   those with a monitor whose failure gets a second opinion
 /// @param keptOnChange those with `on-change=keep`
-/// @param bound        primitives in a group, or in a colocation with anything but a clone
+/// @param partners     the primitives of each group, and of each colocation with anything but a clone
 /// @param staying      those with `on-drain=stay`
 /// @param blocksOnFailure whether a failed migration counts as a failure of the VM, by `on-fail=block`
 record Layout(
@@ -25,10 +24,11 @@ record Layout(
         List<String> monitored,
         List<String> askedAgain,
         List<String> keptOnChange,
-        List<String> bound,
+        List<List<String>> partners,
         List<String> staying,
         List<Disk> disks,
         List<Dependency> dependencies,
+        List<Dependency> colocations,
         List<Dependency.OnAny> redundantDependencies,
         boolean hasUtilization,
         boolean blocksOnFailure) {
@@ -64,19 +64,23 @@ record Layout(
                         migrates.or(it -> has(it, "monitor-retries", "3"))
                                 .and(Layout::isMonitored)),
                 ids(singles, it -> has(it, "on-change", "keep")),
-                ids(
-                        tops.stream()
-                                .filter(it -> it.is("group") || isColocated(document, it))
-                                .flatMap(it -> all(it, "primitive").stream())
-                                .toList(),
-                        _ -> true),
+                partners(document, tops),
                 ids(singles, it -> has(it, "on-drain", "stay")),
                 disks,
                 Dependency.in(document),
+                Dependency.colocationsIn(document),
                 Dependency.OnAny.in(document),
                 !all(document, "utilization").isEmpty(),
                 all(document, "op").stream()
                         .anyMatch(it -> it.attribute("on-fail", "").equals("block")));
+    }
+
+    boolean hasPartner(String resource) {
+        return partners.stream().anyMatch(it -> it.contains(resource));
+    }
+
+    boolean arePartners(String one, String other) {
+        return partners.stream().anyMatch(it -> it.contains(one) && it.contains(other));
     }
 
     private static List<Disk> disks(Element document, Element clone, String machine) {
@@ -97,11 +101,22 @@ record Layout(
                                 && it.attribute(to, "").equals(machine));
     }
 
-    private static boolean isColocated(Element document, Element resource) {
-        List<String> clones = ids(all(document, "clone"), _ -> true);
-        return all(document, "rsc_colocation").stream()
-                .map(it -> List.of(it.attribute("rsc", ""), it.attribute("with-rsc", "")))
-                .anyMatch(it -> it.contains(resource.id()) && Collections.disjoint(it, clones));
+    private static List<List<String>> partners(Element document, List<Element> tops) {
+        var found = new ArrayList<List<Element>>();
+        for (Element top : tops) if (top.is("group")) found.add(List.of(top));
+        for (Element colocation : all(document, "rsc_colocation")) {
+            var named =
+                    List.of(colocation.attribute("rsc", ""), colocation.attribute("with-rsc", ""));
+            List<Element> both = tops.stream().filter(it -> named.contains(it.id())).toList();
+            if (both.stream().noneMatch(it -> it.is("clone"))) found.add(both);
+        }
+        return found.stream()
+                .map(it ->
+                        it.stream()
+                                .flatMap(top -> all(top, "primitive").stream())
+                                .map(Element::id)
+                                .toList())
+                .toList();
     }
 
     private static boolean isMonitored(Element primitive) {

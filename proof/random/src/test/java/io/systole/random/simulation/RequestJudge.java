@@ -113,7 +113,7 @@ final class RequestJudge {
         return !layout.hasUtilization()
                 && !layout.blocksOnFailure()
                 && !health.hasUnmanaged
-                && !layout.bound().contains(vm)
+                && !layout.hasPartner(vm)
                 && !layout.staying().contains(vm)
                 && layout.redundantDependencies().stream()
                         .filter(it -> it.then().equals(vm))

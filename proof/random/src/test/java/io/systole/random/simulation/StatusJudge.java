@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Holds the status against what really runs, and takes its promises at their word.
 final class StatusJudge {
@@ -228,10 +229,12 @@ final class StatusJudge {
                 && health.incompatible.isEmpty();
     }
 
-    /// A dependency that has died unnoticed restarts its dependants whenever the cluster finds that out.
+    /// A dependency or partner that has died unnoticed stops its dependants whenever the cluster finds that out.
     private boolean hasItsDependencies(String resource) {
-        return layout.dependencies().stream()
-                .filter(it -> it.then().equals(resource) && it.restarts())
+        return Stream.concat(
+                        layout.dependencies().stream().filter(Dependency::restarts),
+                        layout.colocations().stream())
+                .filter(it -> it.then().equals(resource))
                 .map(Dependency::first)
                 .allMatch(it -> !cluster.running().hosts(it).isEmpty() && hasItsDependencies(it));
     }
