@@ -294,9 +294,14 @@ class SupervisedMigrationTest {
 
     /// `other` depends on `service`, and fails to migrate from n3.
     private void migrateBesideAFailure() {
+        addOther(DOCUMENT);
+        failOtherBesideBig();
+    }
+
+    private void addOther(String document) {
         cluster =
                 cluster(
-                        DOCUMENT.replace(
+                        document.replace(
                                         "</resources>",
                                         """
                                         <primitive id='service' class='ocf' provider='heartbeat' type='Dummy'>
@@ -312,9 +317,17 @@ class SupervisedMigrationTest {
                                         <rsc_order id='so' first='service' then='other'/></constraints>
                                         """),
                         true);
+    }
+
+    private void migrateOther() {
         cluster.change(
                 cluster.document(),
                 MigrationRule.begin(cluster.document(), "other", N2, cluster.now()));
+    }
+
+    private void failOtherBesideBig() {
+        attempts.clear();
+        migrateOther();
         migrate();
         cluster.resourceFaults().abortMigration("other", true);
         pass(60);
@@ -328,6 +341,27 @@ class SupervisedMigrationTest {
         cluster.resourceFaults().crash("service");
         pass(40);
         assertTrue(cluster.running().host("service").isPresent(), "the service runs again");
+    }
+
+    /// Without fencing, the pending migration stays in the history of the lost host.
+    @Test
+    void aSourceThatWasLostEarlierAbortsNothing() {
+        addOther(
+                DOCUMENT.replace("</nodes>", "<node id='4' uname='n4'/></nodes>")
+                        .replace(
+                                "<crm_config/>",
+                                "<crm_config><cluster_property_set id='c'><nvpair id='f' name='stonith-enabled' value='false'/></cluster_property_set></crm_config>")
+                        .replace(
+                                "<constraints>",
+                                "<constraints><rsc_location id='l4' rsc='other' node='n4' score='100'/>"));
+        migrateOther();
+        pass(18);
+        cluster.membership().breakDown(N4);
+        cluster.change(cluster.document(), MigrationRule.end(cluster.document(), "other"));
+        pass(120);
+        assertEquals(Optional.of(N3), cluster.running().host("other"));
+
+        failOtherBesideBig();
     }
 
     @Test

@@ -104,6 +104,22 @@ class PlanVerifierTest {
     }
 
     @Test
+    void aMemberOfASetOnALostHostIsNotReady() {
+        var checked =
+                overlooking(
+                        "any db then web",
+                        """
+                        nodes xen1 xen2
+                        fencing
+                        vm db on xen1
+                        vm web
+                        lost xen1
+                        """);
+        assertFalse(run(checked).contains("web_start_0"));
+        assertTrue(run(checked).contains("db_start_0"));
+    }
+
+    @Test
     void onMoveKeepIsConsent() {
         assertEquals(
                 List.of(), overlooking("order disks then web on-move=keep", DRAIN).prevented());

@@ -176,10 +176,13 @@ final class BlockedWork {
                                         && failed.isGuestGone()));
     }
 
+    /// Without fencing, a host that was lost earlier keeps its pending migration, which is then long past.
     private boolean hasLostItsSource(RecordedMigration migration) {
+        var source = new NodeName(migration.host());
         return migration.isDeparture()
                 && migration.isPending()
-                && !CibValues.isOnline(latest.document(), new NodeName(migration.host()));
+                && CibValues.isOnline(first.document(), source)
+                && !CibValues.isOnline(latest.document(), source);
     }
 
     private boolean isReportedAbsent(String vm) {
