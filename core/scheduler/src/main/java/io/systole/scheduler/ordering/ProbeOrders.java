@@ -112,7 +112,8 @@ final class ProbeOrders {
             if (then.is(Task.START) || then.is(Task.PROMOTE)) {
                 TaskName inverse = then.is(Task.START) ? Task.STOP : Task.DEMOTE;
                 for (Action stop : draft.all(primitive, inverse)) {
-                    if (!stop.isPseudo()) draft.relate(probe, stop, OrderFlag.PLAIN);
+                    if (!stop.isPseudo() && !stop.cleansUp())
+                        draft.relate(probe, stop, OrderFlag.PLAIN);
                 }
             }
         }
@@ -179,12 +180,12 @@ final class ProbeOrders {
         return probeFlags;
     }
 
-    /// Whether the action needn't wait for the probe. A node is unfenced before it is probed, and the shutdown of one node
-    /// does not depend on probes on another.
+    /// Whether the action needn't wait for the probe. A node is unfenced before it is probed, the shutdown of one node
+    /// does not depend on probes on another, and the stop of a leftover interrupts nothing.
     private static boolean isExempt(Action probe, Action waiting) {
         boolean sameNode = probe.node().isPresent() && probe.node().equals(waiting.node());
         boolean unfencing = waiting.isUnfencing() && sameNode;
         boolean othersShutdown = waiting.is(Task.SHUTDOWN) && !sameNode;
-        return unfencing || othersShutdown;
+        return unfencing || othersShutdown || waiting.cleansUp();
     }
 }

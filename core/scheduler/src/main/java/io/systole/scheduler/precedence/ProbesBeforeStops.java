@@ -23,13 +23,14 @@ public final class ProbesBeforeStops {
     /// Adds the orders. Each has [OrderFlag#YIELDS], so it is dropped if it would close a cycle.
     public static void add(PlanDraft draft, Situation situation, Needs needs) {
         // Only stops and demotions that interrupt something count, so not those of a live
-        // migration.
+        // migration or its leftover.
         var stopsByNode = new LinkedHashMap<Node, List<Action>>();
         for (Action action : draft.actions())
             if ((action.is(Task.STOP) || action.is(Task.DEMOTE))
                     && action.isRequired()
                     && !action.isPseudo()
-                    && !action.isMigratable())
+                    && !action.isMigratable()
+                    && !action.cleansUp())
                 action.node()
                         .ifPresent(node ->
                                 stopsByNode
