@@ -58,15 +58,16 @@ record DepartureOrders(
                         .orElseGet(() -> serving.servedBy(supplier, user));
         var usedNow =
                 serving.now(supplier.resource(), supplier.task(), situation.of(user).active());
-        // A dependant that stays on a node which loses its instance does not survive the failure of
-        // that instance, if the ordering is mandatory and has no minimum.
-        if ((servedBy == ServedBy.OTHER_NODES || servedBy == ServedBy.ALL)
+        // A dependant that stays on a node which loses its instance, or a member of it, does not
+        // survive that failure, if the ordering is mandatory and has no minimum.
+        if (servedBy != ServedBy.NOTHING
                 && minimum.isEmpty()
                 && pair.force() == Force.MANDATORY_INVERSE
                 && supplier.resource() instanceof Clone
                 && staysOnItsNode(user))
             for (Primitive server : usedNow)
-                if (situation.of(server).failed())
+                if (situation.of(server).failed()
+                        && (servedBy != ServedBy.SAME_NODE || assignment.node(server).isEmpty()))
                     restartAfter(new Event(server, supplier.task()), dependant);
         // No single instances can be picked out, so the whole supplier waits.
         if (servedBy == ServedBy.ALL || (servedBy == ServedBy.NOTHING && usedNow.isEmpty())) {

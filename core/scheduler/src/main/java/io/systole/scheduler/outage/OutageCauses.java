@@ -114,10 +114,10 @@ final class OutageCauses {
     }
 
     /// Returns the cause of a dependency whose interruption can't be prevented. If there is one, holding other dependencies is
-    /// useless. Instances of clones are not considered, nor members of a set of which enough others stay up.
+    /// useless. Members of a set of which enough others stay up are not considered.
     private Optional<Cause> inevitableCause(Primitive resource) {
         for (Primitive first : index.dependencies(resource)) {
-            if (first.top() instanceof Clone
+            if ((first.top() instanceof Clone && !isFailedBeneath(resource, first))
                     || effects.interruption(first).isEmpty()
                     || isOneOfEnough(resource, first)) continue;
             var cause =
@@ -125,6 +125,14 @@ final class OutageCauses {
             if (cause.filter(found -> !mayBePrevented(found)).isPresent()) return cause;
         }
         return Optional.empty();
+    }
+
+    /// Whether the clone instance has failed on the node of a resource that can't migrate away from it.
+    private boolean isFailedBeneath(Primitive resource, Primitive instance) {
+        return !resource.isMigratable()
+                && situation.of(instance).failed()
+                && !Collections.disjoint(
+                        situation.of(instance).active(), situation.of(resource).active());
     }
 
     /// Returns a cause if the last resource of the chain has no node because it must run with a resource that is stopped on
@@ -185,11 +193,13 @@ final class OutageCauses {
         return false;
     }
 
-    /// Whether the resource needs only some members of a set, and enough others stay up. That must hold for every mandatory
-    /// ordering between the two.
+    /// Whether the resource needs only some members of a set or instances of a clone, and enough others stay up. That must hold
+    /// for every mandatory ordering between the two. A colocation with a clone asks for the instance on the resource's node.
     private boolean isOneOfEnough(Primitive resource, Primitive member) {
         List<String> orderingIds = index.between(member, resource);
-        if (member.top() instanceof Clone) return false;
+        if (member.top() instanceof Clone
+                && (orderingIds.isEmpty() || !index.colocations(resource, member).isEmpty()))
+            return false;
         long withEnoughMembers =
                 index.all().orderings().stream()
                         .filter(it ->
@@ -250,7 +260,7 @@ final class OutageCauses {
                         && !isServedByAnother(resource, first)
                         && !isOneOfEnough(resource, first)) next.add(first);
         for (Primitive culprit : next) {
-            if (isOnlyLeavingElsewhere(culprit, resource, next)) continue;
+            if (isOnlyDownElsewhere(culprit, resource, next)) continue;
             var found = follow(culprit, chain, seen);
             if (found.isPresent()) return found;
         }
@@ -265,18 +275,16 @@ final class OutageCauses {
         return Optional.empty();
     }
 
-    /// Whether the instance leaves another node that shuts down, while the instance on the resource's own node goes down, too.
-    /// That shutdown is not taken as the cause: it is no consent to stopping the instance that the resource uses.
-    private boolean isOnlyLeavingElsewhere(
+    /// Whether the instance is on another node, while the clone goes down on the resource's own node, too. The cause then lies
+    /// with the instance that the resource uses. For example, the shutdown of another node is no consent to its stop.
+    private boolean isOnlyDownElsewhere(
             Primitive instance, Primitive resource, List<Primitive> suspects) {
         var here = situation.of(resource).active();
-        return situation.of(instance).active().stream()
-                        .anyMatch(node -> situation.of(node).shuttingDown() && !here.contains(node))
+        return instance.top() instanceof Clone clone
+                && Collections.disjoint(situation.of(instance).active(), here)
                 && suspects.stream()
                         .anyMatch(it ->
-                                it != instance
-                                        && ServingInstances.interchangeableWith(instance)
-                                                .contains(it)
+                                clone.includes(it)
                                         && isDown(it)
                                         && !Collections.disjoint(situation.of(it).active(), here));
     }
