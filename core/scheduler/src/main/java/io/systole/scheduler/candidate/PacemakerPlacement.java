@@ -13,6 +13,8 @@ import io.systole.scheduler.outage.PlanCost;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.situation.Situation;
@@ -67,6 +69,20 @@ public final class PacemakerPlacement {
             else
                 top.forEachPrimitive(
                         it -> adoptIfAllowed(it, nodesOf(it, byName).stream().findFirst()));
+        nodes.replaceAll((resource, node) -> node.filter(it -> !losesMemberOn(it, resource)));
+    }
+
+    /// Whether Pacemaker stops a member of a cloned group beneath a resource that must run with it. It lets the first member
+    /// stand for the whole group, but here the resource has to give way, too.
+    private boolean losesMemberOn(Node node, Primitive resource) {
+        return situation.of(resource).active().contains(node)
+                && constraints.primaries(resource).stream()
+                        .filter(it -> it.score().isInfinity() && it.primary() instanceof Clone)
+                        .flatMap(it -> it.primary().primitives().stream())
+                        .anyMatch(it ->
+                                nodes.containsKey(it)
+                                        && pacemakersNode(it).isEmpty()
+                                        && situation.of(it).active().contains(node));
     }
 
     private static List<Node> nodesOf(Primitive resource, Map<String, List<Node>> byName) {
@@ -151,11 +167,13 @@ public final class PacemakerPlacement {
                         nodes.keySet().stream().filter(this::pacemakerKeepsRunning),
                         purpose);
         Holds all =
-                withDirectedMoves(running, nodes.keySet().stream(), purpose)
+                withDirectedMoves(
+                                running.without(unplacedWithChangeInDoubt()),
+                                nodes.keySet().stream(),
+                                purpose)
                         .with(/* more= */ List.of(), bansForUnplaced(purpose));
         // The sets start from the holds of the first plan, without those that `best` has added.
-        // Only
-        // the smallest set takes over the holds of `best` on nodes on standby: a drain is no
+        // Only the smallest set takes over the holds of `best` on nodes on standby: a drain is no
         // emergency, so those resources may stay.
         var drainHolds =
                 best.assignment().holds().inPlace().stream()
@@ -163,6 +181,16 @@ public final class PacemakerPlacement {
                         .toList();
         return Stream.of(forSpared.with(drainHolds, /* moreBans= */ List.of()), running, all)
                 .distinct()
+                .toList();
+    }
+
+    /// Returns the VMs without a node that are held only to spare them a restart with doubtful parameters. They give way as
+    /// any other VM does.
+    private List<Primitive> unplacedWithChangeInDoubt() {
+        return own.holds().inPlace().stream()
+                .filter(it -> it.reason() == HoldReason.Plain.CHANGE_IN_DOUBT)
+                .map(Hold::resource)
+                .filter(it -> pacemakersNode(it).isEmpty())
                 .toList();
     }
 

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class PlanCost {
     /// The kinds of loss, the least severe first.
     private enum Harm {
+        /// A resource restarts because its dependency boots. That is no reason to leave the dependency down.
+        FOLLOWS_BOOT,
         SERVICE_RESTARTS,
         SERVICE_RESTARTS_WITHOUT_CONSENT,
         SERVICE_STAYS_DOWN,
@@ -49,8 +51,8 @@ public final class PlanCost {
         static final Comparator<Loss> BY_WEIGHT =
                 Comparator.comparingInt(Loss::priority).thenComparing(Loss::harm);
 
-        /// Returns the priority for comparisons. The restart of a service counts less than any other loss, whatever its
-        /// `priority`.
+        /// Returns the priority for comparisons. The restart of a service, or after a boot, counts less than any other
+        /// loss, whatever the `priority`.
         private int priority() {
             return harm.compareTo(Harm.SERVICE_STAYS_DOWN) < 0
                     ? Integer.MIN_VALUE
@@ -99,6 +101,10 @@ public final class PlanCost {
 
     private static Loss lossOf(Interruption it, ImpactAnalysis analysis) {
         boolean isVm = countsAsVm(it.resource());
+        var cause = it.cause().kind();
+        // A migration avoids a dependency's recovery only if the dependency is a clone, which can
+        // serve the resource on another node.
+        boolean followsRecovery = cause.isForced() && !(it.cause().root().top() instanceof Clone);
         Harm harm;
         if (it.to().isEmpty() && isVm) harm = Harm.VM_STOPS;
         else if (it.to().isEmpty())
@@ -106,14 +112,11 @@ public final class PlanCost {
                     isOneOfSeveral(it.resource(), analysis)
                             ? Harm.INSTANCE_STOPS
                             : Harm.SERVICE_STOPS;
+        else if (followsRecovery) harm = Harm.FOLLOWS_BOOT;
         else if (isVm) harm = Harm.VM_RESTARTS;
         else if (it.justification() == Justification.UNASKED)
             harm = Harm.SERVICE_RESTARTS_WITHOUT_CONSENT;
         else harm = Harm.SERVICE_RESTARTS;
-        var cause = it.cause().kind();
-        // A migration avoids a dependency's recovery only if the dependency is a clone, which can
-        // serve the resource on another node.
-        boolean followsRecovery = cause.isForced() && !(it.cause().root().top() instanceof Clone);
         boolean couldMigrate =
                 it.resource().isMigratable()
                         && !followsRecovery
