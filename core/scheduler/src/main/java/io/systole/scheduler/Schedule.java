@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The result of a [Scheduler] run: the plan as a transition graph, with its reasons and its impact on running services.
@@ -77,12 +78,12 @@ public final class Schedule {
     private @Nullable TransitionGraph graph;
     private @Nullable AwaitedServices services;
 
-    /// @param plan the candidate's plan, with the optional orders added by [Scheduler]
+    /// @param withOptionalOrders adds them to a plan
     /// @param isCutShort whether planning has ended at its limit of rounds
     Schedule(
             Input input,
             CandidatePlan candidate,
-            ActionPlan plan,
+            UnaryOperator<ActionPlan> withOptionalOrders,
             boolean isCutShort,
             Explanation explanation) {
         this.input = input;
@@ -92,7 +93,7 @@ public final class Schedule {
         this.constraints = analysis.constraints().all();
 
         this.postponedBoots = postponedBoots();
-        this.plan = plan.without(postponedBoots);
+        this.plan = withOptionalOrders.apply(analysis.plan().without(postponedBoots));
         this.isCutShort = isCutShort;
         this.explanation = explanation;
     }
@@ -187,7 +188,7 @@ public final class Schedule {
         return services().waits();
     }
 
-    /// Returns the urgent work, such as a fencing or a recovery, that does not wait for a service.
+    /// Returns the urgent work, such as a fencing or a recovery, that does not wait for the service of a running VM.
     public List<UrgentWork> urgentWork() {
         return urgentWorkExcept(Set.of());
     }
@@ -200,8 +201,7 @@ public final class Schedule {
     private List<UrgentWork> urgentWorkExcept(Set<PlannedAction> waiting) {
         return candidate.urgent().works().entrySet().stream()
                 .filter(it ->
-                        !waiting.contains(it.getKey())
-                                && !services().actions().contains(it.getKey()))
+                        !waiting.contains(it.getKey()) && !services().awaitsRunningVm(it.getKey()))
                 .map(Map.Entry::getValue)
                 .distinct()
                 .toList();

@@ -123,7 +123,7 @@ public final class Scheduler {
         return new Schedule(
                 input,
                 result.plan(),
-                withOptionalOrders(analysis),
+                plan -> withOptionalOrders(plan, analysis),
                 result.isCutShort(),
                 new Explanation(drift, analysis, rounds, result.plan().analysis()::stuckActions));
     }
@@ -194,8 +194,8 @@ public final class Scheduler {
     }
 
     /// Adds orders that only save time or a needless stop. They come last, so that they change neither the actions nor the impact.
-    private ActionPlan withOptionalOrders(ImpactAnalysis analysis) {
-        ActionPlan plan = analysis.plan();
+    private ActionPlan withOptionalOrders(ActionPlan due, ImpactAnalysis analysis) {
+        ActionPlan plan = due;
         // A resource that gives way to a recovery stops only once that recovery is certain.
         if (input.policy().has(Behavior.HOLD_WITHOUT_CONSENT))
             plan = new DisplacedStops(plan, analysis::isDisplaced).afterFencingAndProbes(situation);

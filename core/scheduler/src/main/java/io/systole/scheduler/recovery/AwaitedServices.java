@@ -32,6 +32,10 @@ public final class AwaitedServices {
     private final ActionPlan plan;
     private final Situation situation;
     private final Set<PlannedAction> waiting = new LinkedHashSet<>();
+
+    /// Those of them that wait for a VM which an earlier transition has started.
+    private final Set<PlannedAction> waitingForRunningVm = new HashSet<>();
+
     private final Map<String, ServiceWait> waits = new LinkedHashMap<>();
 
     /// Finds the waiting actions. The plan's *chosen* actions are those that go into the graph, and `ServiceWait.META` is
@@ -55,6 +59,7 @@ public final class AwaitedServices {
             ServiceWait wait = situation.of(vm).health().serviceWait().orElseThrow();
             for (PlannedAction action : paths.withSuccessors(waitingFor(vm, followers))) {
                 waiting.add(action);
+                waitingForRunningVm.add(action);
                 if (Recoveries.bringsUp(action) || action.is(Task.MIGRATE_TO))
                     waits.putIfAbsent(action.primitive().orElseThrow().baseId(), wait);
             }
@@ -78,6 +83,11 @@ public final class AwaitedServices {
     /// Returns the actions that can't begin in this transition.
     public Set<PlannedAction> actions() {
         return Collections.unmodifiableSet(waiting);
+    }
+
+    /// Whether the action waits for a VM that is booting now, so that no transition can bring it closer.
+    public boolean awaitsRunningVm(PlannedAction action) {
+        return waitingForRunningVm.contains(action);
     }
 
     /// Returns the waits, by the id of each resource whose start or migration waits for a VM that is booting now.
