@@ -84,6 +84,10 @@ public final class UnconfirmedFailureReader {
             List<HistoryEntry> entries) {
         if (!inventory.policy().has(Behavior.RETRY_FAILED_MONITOR)) return Optional.empty();
         if (entries.stream().noneMatch(MonitorHistory::indicatesAlarm)) return Optional.empty();
+        // No recovery would follow the failed probe, so only the monitor can end the doubt.
+        if (resource.options().unmanaged()
+                && entries.stream().anyMatch(it -> it.isProbe() && it.hasFailed()))
+            return Optional.empty();
         var history = MonitorHistory.of(entries);
         if (history.results().isEmpty() || retries(resource) == 0) return Optional.empty();
         return new UnconfirmedFailureReader(inventory, resource, node, name, history).read();

@@ -25,14 +25,14 @@ public final class HiddenOperation {
         return !entries.isEmpty();
     }
 
-    /// Whether the hidden operation may be a `migrate_to`. That is impossible if the node's last entry is a successful stop, or a
-    /// probe that found nothing.
+    /// Whether the hidden operation may be a `migrate_to`. That is impossible if the node's last entry is a successful stop, a
+    /// failed start, or a probe that found nothing.
     public static boolean mayBeDeparture(List<HistoryEntry> entries) {
         if (!isPossible(entries)) return false;
         HistoryEntry last = HistoryOrder.sorted(entries).getLast();
         boolean isStopped =
                 (last.isProbe() || last.task().equals(Task.STOP))
                         && NodeReport.meaning(last) == ProbeAnswer.ABSENT;
-        return !isStopped;
+        return !isStopped && !(last.task().equals(Task.START) && last.hasFailed());
     }
 }
