@@ -97,15 +97,16 @@ record PacemakerComparison(
         }
     }
 
-    /// A service moves so that a VM can migrate to it, and Pacemaker interrupts that VM.
+    /// A service moves to be with a VM that Pacemaker interrupts.
     private boolean sparesPartner(Loss loss, StockPlan stock) {
         return loss.harm() == Harm.SERVICE_RESTARTS
-                && facts.primitives().stream()
-                        .filter(it -> !changes.all(it, Task.MIGRATE_FROM).isEmpty())
-                        .filter(it -> facts.isHealthy(it) && theirHarm(it, stock).isPresent())
-                        .flatMap(it -> facts.constraints().thisWith(it).stream())
+                && facts.constraints().colocations(loss.resource()).stream()
+                        .filter(it -> it.score().isInfinity())
+                        .flatMap(it -> it.partnerOf(loss.resource()).primitives().stream())
                         .anyMatch(it ->
-                                it.score().isInfinity() && it.primary().includes(loss.resource()));
+                                facts.isHealthy(it)
+                                        && ourHarm(it).isEmpty()
+                                        && theirHarm(it, stock).isPresent());
     }
 
     /// A VM that we only restart, and that Pacemaker stops.

@@ -4,6 +4,7 @@ import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -125,21 +126,33 @@ final class StockPlan {
         if (isMigrating || isInDoubt(resource))
             return includes(resource, Task.STOP) || !targets.isEmpty();
         return targets.stream().anyMatch(activity.unfit()::exclude)
-                || targets.stream().anyMatch(it -> lacksUnmanagedPartner(resource, it))
+                || targets.stream().anyMatch(it -> lacksPartner(resource, it))
                 || (facts.isHealthy(resource)
                         && activity.migrations().avoided().stream()
                                 .anyMatch(it -> targets.contains(it.target())))
                 || (!targets.isEmpty() && isKeptByOnDrain(resource));
     }
 
-    /// Pacemaker takes a failed probe of the partner for a second copy.
-    private boolean lacksUnmanagedPartner(Primitive resource, Node target) {
+    /// Pacemaker takes the failed probe of an unmanaged partner for a second copy, and lets the first member of a cloned group
+    /// stand for all.
+    private boolean lacksPartner(Primitive resource, Node target) {
         return facts.constraints().thisWith(resource).stream()
                 .filter(it -> it.score().isInfinity())
                 .anyMatch(it ->
-                        it.primary() instanceof Primitive partner
-                                && !facts.of(partner).managed()
-                                && !facts.of(partner).active().contains(target));
+                        switch (it.primary()) {
+                            case Primitive partner ->
+                                    !facts.of(partner).managed()
+                                            && !facts.of(partner).active().contains(target);
+                            case Clone clone ->
+                                    clone.primitives().stream()
+                                            .anyMatch(part ->
+                                                    facts.isHealthy(part)
+                                                            && facts.of(part)
+                                                                    .active()
+                                                                    .contains(target)
+                                                            && interrupts(part, target));
+                            default -> false;
+                        });
     }
 
     /// The members of a group wait for one that is being looked for.
