@@ -31,7 +31,8 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                 interruption.hasNoPlace() && review.situation().of(interruption.from()).isDrained();
         if (!mustLeave || !resource.isMigratable() || !review.running().canBeHeld(resource))
             return Optional.empty();
-        return Optional.of(reserveRoom(resource))
+        return keepNewcomerAway(resource)
+                .or(() -> Optional.of(reserveRoom(resource)))
                 .filter(it -> !it.isEmpty())
                 .map(it -> new PlanRestrictions(it, List.of()));
     }
@@ -61,8 +62,48 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                 && firsts.stream().map(Primitive::baseId).allMatch(placed::contains);
     }
 
-    /// Finds the smallest VM whose migration to a third node frees enough room for the resource. Records both moves in
-    /// `nodes`, so that later calls don't use the same room, and returns them. Returns none if there is no such VM.
+    /// Leaves a VM where it is if it would take the room only for a preference. For example, the VM has just made that room, and
+    /// the transition has ended before the resource could follow.
+    private Optional<List<FixedPlacement>> keepNewcomerAway(Primitive resource) {
+        if (!isFreeToMove(resource)) return Optional.empty();
+        for (Primitive other : smallestFirst(review.analysis().migrating())) {
+            if (!review.running().canBeHeld(other)
+                    || review.running().settlesMigration(other)
+                    || !isFreeToMove(other)) continue;
+            Node home = review.running().node(other);
+            Node target = review.assignment().node(other).orElseThrow();
+            var scores = review.assignment().scores(other);
+            boolean isVoluntary =
+                    review.assignment().of(home).isUsable()
+                            && !scores.of(home).isNegative()
+                            && !scores.of(target).isInfinity();
+            if (isVoluntary
+                    && nodes.lacksOnlyRoom(resource, target)
+                    && fitsWithout(other, resource, target))
+                return Optional.of(exchange(other, home, resource, target));
+        }
+        return Optional.empty();
+    }
+
+    private boolean fitsWithout(Primitive other, Primitive resource, Node target) {
+        return nodes.room(target)
+                .plus(Utilization.neededBy(other))
+                .suffices(Utilization.neededBy(resource));
+    }
+
+    /// Sends `other` to the third node, and the resource to the target. Records both moves in `nodes`, so that later calls
+    /// don't use the same room.
+    private List<FixedPlacement> exchange(
+            Primitive other, Node third, Primitive resource, Node target) {
+        nodes.relocate(other, third);
+        nodes.relocate(resource, target);
+        return List.of(
+                new DirectedMove(other, third, new DirectedMove.MakesRoom(resource, target)),
+                new DirectedMove(resource, target, new DirectedMove.TakesRoom(other)));
+    }
+
+    /// Finds the smallest VM whose migration to a third node frees enough room for the resource. Returns both moves, or none
+    /// if there is no such VM.
     private List<FixedPlacement> reserveRoom(Primitive resource) {
         if (!isFreeToMove(resource)) return List.of();
         var residents =
@@ -71,13 +112,9 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                         .flatMap(node -> review.situation().runningOn(node).stream())
                         .filter(review.running()::canBeHeld)
                         .toList();
-        Utilization need = Utilization.neededBy(resource);
         for (Primitive other : smallestFirst(residents)) {
             Node target = review.running().node(other);
-            boolean suffices =
-                    nodes.room(target).plus(Utilization.neededBy(other)).suffices(need)
-                            && mayMove(other, target);
-            if (!suffices) continue;
+            if (!fitsWithout(other, resource, target) || !mayMove(other, target)) continue;
             var third = nodeFor(other, target);
             // A healthy resource is here because it must leave a drained node, which outweighs the
             // preference of `other` for its present node. For a resource that is down, `other` is
@@ -85,12 +122,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
             if (third.isEmpty()
                     || (!review.running().isHealthy(resource)
                             && wouldMoveBack(other, target, third.get()))) continue;
-            nodes.relocate(other, third.get());
-            nodes.relocate(resource, target);
-            return List.of(
-                    new DirectedMove(
-                            other, third.get(), new DirectedMove.MakesRoom(resource, target)),
-                    new DirectedMove(resource, target, new DirectedMove.TakesRoom(other)));
+            return exchange(other, third.get(), resource, target);
         }
         return List.of();
     }

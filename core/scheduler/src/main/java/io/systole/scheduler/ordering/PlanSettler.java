@@ -36,7 +36,7 @@ public final class PlanSettler {
         if (policy.has(Behavior.ORDER_AROUND_MIGRATIONS)) {
             // A migration waits until its target is ready, and keeps its colocations satisfied. A
             // stop waits for the probes of the resource's dependencies and local dependants.
-            new MigrationTargetOrders(draft, assignment).add();
+            new MigrationTargetOrders(draft, situation, assignment).add();
             new ColocatedMigrations(draft, situation, needs).add(assignment);
             ProbesBeforeStops.add(draft, planning.situation(), needs);
         }

@@ -141,14 +141,19 @@ public final class PlanCost {
                 outweighsDrain);
     }
 
-    /// Whether the resource is an instance of an anonymous clone, of which another keeps running. What uses the instance
-    /// counts as a loss of its own.
+    /// Whether the resource is an instance of an anonymous clone, of which another keeps running or starts. What uses the
+    /// instance counts as a loss of its own.
     private static boolean isOneOfSeveral(Primitive resource, ImpactAnalysis analysis) {
         return !resource.isUnique()
                 && analysis.situation().of(resource).role() != Role.PROMOTED
                 && ServingInstances.interchangeableWith(resource).stream()
                         .anyMatch(it ->
-                                analysis.situation().isServing(it) && !analysis.interrupts(it));
+                                (analysis.situation().isServing(it) && !analysis.interrupts(it))
+                                        || starts(it, analysis));
+    }
+
+    private static boolean starts(Primitive resource, ImpactAnalysis analysis) {
+        return analysis.chosen(resource).stream().anyMatch(it -> it.is(Task.START));
     }
 
     /// Whether a clone instance on a drained node has nowhere to go, because each usable node keeps or gets an instance of its
@@ -179,7 +184,7 @@ public final class PlanCost {
                 && !resource.isRemoved()
                 && resource.targetRole() != Role.STOPPED
                 && !mayBeDownForDrain(resource, analysis.situation())
-                && analysis.chosen(resource).stream().noneMatch(it -> it.is(Task.START));
+                && !starts(resource, analysis);
     }
 
     /// Whether the resource may be down on purpose: it has `on-drain=stop`, and some node is in standby.

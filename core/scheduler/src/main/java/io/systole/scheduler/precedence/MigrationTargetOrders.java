@@ -1,6 +1,9 @@
 package io.systole.scheduler.precedence;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import io.systole.model.Task;
+import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -10,23 +13,48 @@ import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.plan.Relation;
+import io.systole.scheduler.situation.Situation;
 import java.util.List;
+import java.util.Map;
 
 /// Makes `migrate_to` wait until the target node is ready, as a start on that node would. The target must be unfenced, and
 /// resources that the VM must not run beside must have stopped there. Only the `continuity` policy adds these orders.
 ///
 /// A migrating VM's start is only a pseudo-action, and comes when the VM already runs on the target. So delaying the start would
 /// not be enough. Two VMs that swap places wait for each other; the scheduler then detects the deadlock and plans again.
-public record MigrationTargetOrders(PlanDraft draft, Assignment assignment) {
+///
+/// A VM that has lost its history seems to take no room. So a migration also waits for such probes on its target: if one finds
+/// its VM, the transition ends before the target is overfilled.
+public record MigrationTargetOrders(PlanDraft draft, Situation situation, Assignment assignment) {
     public void add() {
-        for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::add);
+        var probesForRoom = probesForRoom();
+        for (Resource resource : assignment.topLevel())
+            resource.forEachPrimitive(it -> add(it, probesForRoom));
     }
 
-    private void add(Primitive resource) {
+    /// Returns, by node, the probes of the resources that seem to be down, and would take room.
+    private Map<Node, List<Action>> probesForRoom() {
+        if (situation.inventory().options().placement() == PlacementStrategy.DEFAULT)
+            return Map.of();
+        return draft.actions().stream()
+                .filter(it -> it.isProbe() && it.node().isPresent())
+                .filter(it ->
+                        it.primitive()
+                                .filter(own ->
+                                        !own.utilization().isEmpty()
+                                                && !situation.of(own).isActive())
+                                .isPresent())
+                .collect(groupingBy(it -> it.node().orElseThrow()));
+    }
+
+    private void add(Primitive resource, Map<Node, List<Action>> probesForRoom) {
         if (!(draft.moveOf(resource) instanceof MoveKind.Live(var from, var to, var _))) return;
         var migrateTo = draft.newest(resource, Task.MIGRATE_TO, from);
         var start = draft.newest(resource, Task.START, to);
         if (migrateTo.isEmpty() || start.isEmpty()) return;
+        if (!resource.utilization().isEmpty())
+            for (Action probe : probesForRoom.getOrDefault(to, List.of()))
+                draft.relate(probe, migrateTo.get(), OrderFlag.PLAIN, OrderFlag.YIELDS);
         // Copies these two kinds of orders from the start to `migrate_to`. With `GATE`, the
         // migration is impossible if the other resource can't leave the target.
         for (Relation relation : List.copyOf(start.get().before())) {
