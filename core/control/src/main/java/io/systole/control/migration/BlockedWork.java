@@ -159,8 +159,8 @@ final class BlockedWork {
     }
 
     /// Returns whether a failed migration has probably killed the VM. Most VMs keep running when their migration fails. The
-    /// exceptions are a failure on the target, after the guest has left, and a source that is lost, or whose hypervisor no longer
-    /// has the guest.
+    /// exceptions are a failure on the target, after the guest has left, and a source that is lost, or whose agent or hypervisor no
+    /// longer finds the guest.
     private boolean isProbablyDead(String vm) {
         if (isReportedAbsent(vm)) return true;
         var reports = MigrationReport.all(latest.document());
@@ -171,6 +171,7 @@ final class BlockedWork {
                 .filter(RecordedMigration::hasFailed)
                 .anyMatch(it ->
                         !it.isDeparture()
+                                || it.foundNothingToMigrate()
                                 || (reports.get(it.transitionKey())
                                                 instanceof MigrationReport.Failed failed
                                         && failed.isGuestGone()));

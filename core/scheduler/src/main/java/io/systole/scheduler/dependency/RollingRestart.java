@@ -5,6 +5,7 @@ import io.systole.scheduler.constraint.Ordering;
 import io.systole.scheduler.constraint.Ordering.Event;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.placement.Assignment;
@@ -78,13 +79,14 @@ record RollingRestart(
         return Stream.concat(started.stream().filter(this::comesUp), movers.stream()).toList();
     }
 
+    /// Whether the resource, or a member of it, is down, and all of it will run.
     private boolean comesUp(Resource resource) {
+        List<Primitive> parts = resource.primitives();
         return !waitsForSiblings(resource)
-                && resource.primitives().stream()
-                        .allMatch(it ->
-                                !situation.isServing(it)
-                                        && assignment.isManaged(it)
-                                        && assignment.node(it).isPresent());
+                && !parts.stream().allMatch(situation::isServing)
+                && parts.stream()
+                        .allMatch(
+                                it -> assignment.isManaged(it) && assignment.node(it).isPresent());
     }
 
     /// Whether the resource is healthy, and is stopped and started without waiting for other instances.

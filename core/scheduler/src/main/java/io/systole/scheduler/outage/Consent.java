@@ -25,7 +25,7 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
     Justification justification(Primitive resource, Cause cause) {
         if (cause.kind().isForced()) return Justification.FORCED;
         if (cause.kind().isRequested()) return Justification.CONSENTED;
-        if (isByShutdown(cause)) return Justification.CONSENTED;
+        if (isByShutdown(resource, cause)) return Justification.CONSENTED;
         // A dependency can't start, but the resource could stay as it is. No setting allows that.
         if (cause.kind().canKeepRunningWithoutDependency()) return Justification.UNASKED;
         boolean consented =
@@ -38,11 +38,16 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
     }
 
     /// Whether the interruption begins on a node that shuts down. False if waiting for a probe or a start would avoid the
-    /// interruption.
-    private boolean isByShutdown(Cause cause) {
+    /// interruption, or if the root leaves live and the resource runs elsewhere.
+    private boolean isByShutdown(Primitive resource, Cause cause) {
         return !cause.kind().endsByItself()
-                && situation.of(cause.root()).active().stream()
-                        .anyMatch(node -> situation.of(node).shuttingDown());
+                && isOnLeavingNode(cause.root())
+                && (effects.live(cause.root()).isEmpty() || isOnLeavingNode(resource));
+    }
+
+    private boolean isOnLeavingNode(Primitive resource) {
+        return situation.of(resource).active().stream()
+                .anyMatch(node -> situation.of(node).shuttingDown());
     }
 
     /// Whether `on-drain`, or its default, allows a stop. The default does so for resources that can't migrate.
