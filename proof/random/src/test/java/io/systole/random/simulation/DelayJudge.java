@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Recoveries are timely, and no wait of our own blocks the cluster.
 ///
@@ -204,7 +205,7 @@ final class DelayJudge {
                         .anyMatch(it ->
                                 it.machine().equals(migration.resource())
                                         && health.everFailed.contains(it.resource()))
-                || layout.dependencies().stream()
+                || Stream.concat(layout.dependencies().stream(), layout.optionalOrders().stream())
                         .filter(it -> it.then().equals(vm))
                         .map(Dependency::first)
                         .anyMatch(it ->

@@ -36,13 +36,13 @@ record Dependency(String first, String then, boolean restarts) {
     static List<Dependency> in(Element document) {
         var found = new ArrayList<Dependency>();
         for (Element order : mandatoryOrders(document))
-            for (String first : singles(document, order.attribute("first", "")))
-                for (String then : singles(document, order.attribute("then", "")))
-                    found.add(
-                            new Dependency(
-                                    first,
-                                    then,
-                                    order.attribute("symmetrical", "true").equals("true")));
+            found.addAll(
+                    between(
+                            document,
+                            order,
+                            "first",
+                            "then",
+                            order.attribute("symmetrical", "true").equals("true")));
         for (Element group : tops(document).filter(it -> it.is("group")).toList()) {
             List<String> members = singles(document, group.id());
             for (int i = 1; i < members.size(); i++)
@@ -51,23 +51,44 @@ record Dependency(String first, String then, boolean restarts) {
         return found;
     }
 
+    /// The orderings between such primitives that only put two starts in sequence.
+    static List<Dependency> optionalIn(Element document) {
+        var found = new ArrayList<Dependency>();
+        for (Element order : all(document, "rsc_order"))
+            if (!isMandatory(order))
+                found.addAll(between(document, order, "first", "then", /* restarts= */ false));
+        return found;
+    }
+
     /// The mandatory colocations between such primitives: `then` must run with `first`.
     static List<Dependency> colocationsIn(Element document) {
         var found = new ArrayList<Dependency>();
-        for (Element rule :
-                document.selfAndDescendants().filter(it -> it.is("rsc_colocation")).toList())
+        for (Element rule : all(document, "rsc_colocation"))
             if (rule.attribute("score", "").equals("INFINITY"))
-                for (String first : singles(document, rule.attribute("with-rsc", "")))
-                    for (String then : singles(document, rule.attribute("rsc", "")))
-                        found.add(new Dependency(first, then, /* restarts= */ false));
+                found.addAll(between(document, rule, "with-rsc", "rsc", /* restarts= */ false));
+        return found;
+    }
+
+    /// @param first the attribute of the constraint that names the first resource; likewise `then`
+    private static List<Dependency> between(
+            Element document, Element constraint, String first, String then, boolean restarts) {
+        var found = new ArrayList<Dependency>();
+        for (String one : singles(document, constraint.attribute(first, "")))
+            for (String other : singles(document, constraint.attribute(then, "")))
+                found.add(new Dependency(one, other, restarts));
         return found;
     }
 
     private static List<Element> mandatoryOrders(Element document) {
-        return document.selfAndDescendants()
-                .filter(it -> it.is("rsc_order"))
-                .filter(it -> it.attribute("kind", "Mandatory").equals("Mandatory"))
-                .toList();
+        return all(document, "rsc_order").stream().filter(Dependency::isMandatory).toList();
+    }
+
+    private static boolean isMandatory(Element order) {
+        return order.attribute("kind", "Mandatory").equals("Mandatory");
+    }
+
+    private static List<Element> all(Element parent, String name) {
+        return parent.selfAndDescendants().filter(it -> it.is(name)).toList();
     }
 
     private static List<String> singles(Element document, String id) {
@@ -78,7 +99,7 @@ record Dependency(String first, String then, boolean restarts) {
     }
 
     private static List<String> ids(Element parent, String name) {
-        return parent.selfAndDescendants().filter(it -> it.is(name)).map(Element::id).toList();
+        return all(parent, name).stream().map(Element::id).toList();
     }
 
     private static Stream<Element> tops(Element document) {

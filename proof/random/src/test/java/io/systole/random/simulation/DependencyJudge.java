@@ -78,8 +78,13 @@ final class DependencyJudge {
     }
 
     private void noteBoot(String first, String then) {
-        if (runs(then) && !health.hasUnmanaged && health.unclean.isEmpty())
+        if (runs(then) && !isOutOfSight(then) && !health.hasUnmanaged && health.unclean.isEmpty())
             outdated.put(then, first);
+    }
+
+    private boolean isOutOfSight(String vm) {
+        return cluster.running().hosts(vm).stream()
+                .anyMatch(it -> health.undefined.contains(new Health.Place(vm, it)));
     }
 
     void called(AgentCall call, NodeName host) {

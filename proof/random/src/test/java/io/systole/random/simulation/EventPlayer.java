@@ -120,11 +120,14 @@ record EventPlayer(
             case REMOVE_XML -> {
                 health.everFailed.add(event.text(0));
                 health.hidden.add(event.text(0));
+                health.undefined.add(new Health.Place(event.text(0), event.host(1)));
                 excuseForgotten();
                 cluster.resourceFaults().removeDefinition(event.text(0), event.host(1));
             }
-            case RESTORE_XML ->
-                    cluster.resourceFaults().restoreDefinition(event.text(0), event.host(1));
+            case RESTORE_XML -> {
+                health.undefined.remove(new Health.Place(event.text(0), event.host(1)));
+                cluster.resourceFaults().restoreDefinition(event.text(0), event.host(1));
+            }
             case REPORT_FACTS -> {
                 var delay = Duration.ofMillis(Long.parseLong(event.text(0)));
                 health.hasPromptFacts = delay.isZero();

@@ -88,6 +88,9 @@ final class Health {
     /// VMs whose definition has been missing on a host, which then does not report the state of their domains.
     final Set<String> hidden = new HashSet<>();
 
+    /// Where a definition is missing now.
+    final Set<Place> undefined = new HashSet<>();
+
     /// Whether the scheduler knows what the hypervisors know of the VM. Then a paused copy excuses nothing.
     boolean isReported(String vm) {
         return hasPromptFacts && !hasStaleFacts && !hidden.contains(vm);

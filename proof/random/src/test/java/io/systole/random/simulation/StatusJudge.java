@@ -179,6 +179,9 @@ final class StatusJudge {
     void tryLoss(NodeName host) {
         // The loss aborts a migration, which the forecast has counted on to make room.
         if (layout.hasUtilization() && !cluster.migrations().isEmpty()) return;
+        // Nor can it know that such a VM has died, if that has no monitor.
+        if (layout.hasUtilization() && layout.machines().stream().anyMatch(this::hasDiedUnnoticed))
+            return;
         if (!mayLose().contains(host)) return;
         List<String> running = running();
         cluster.membership().breakDown(host);
@@ -186,6 +189,12 @@ final class StatusJudge {
         for (String resource : running)
             if (cluster.running().hosts(resource).isEmpty())
                 broken.accept("%s may be lost, but %s stays down".formatted(host, resource));
+    }
+
+    private boolean hasDiedUnnoticed(String vm) {
+        return health.faulty.contains(vm)
+                && !layout.monitored().contains(vm)
+                && cluster.running().hosts(vm).isEmpty();
     }
 
     void tryShutdown() {
