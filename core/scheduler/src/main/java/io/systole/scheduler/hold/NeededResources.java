@@ -119,7 +119,7 @@ final class NeededResources {
         var activity = situation.of(dependant);
         var nodes = new LinkedHashSet<>(activity.active());
         nodes.addAll(activity.migration().possibleNodes());
-        nodes.removeIf(node -> !situation.of(node).isClean());
+        nodes.removeIf(node -> !situation.of(node).isReachable());
         if (!newHolds.containsKey(dependant))
             for (PlannedAction action : actions.getOrDefault(dependant, List.of()))
                 if (action.is(Task.STOP)) action.node().ifPresent(nodes::remove);
@@ -259,11 +259,12 @@ final class NeededResources {
     }
 
     /// Holds a needed resource, unless it is unhealthy, lacks its quorum or ticket (`mustStop`), or has to stop for a
-    /// recovery. The first hold only fixes its node. If an earlier round's hold was not enough, the new one also keeps it
+    /// recovery or a shutdown. The first hold only fixes its node. If an earlier round's hold was not enough, the new one also keeps it
     /// running whatever its own dependencies do.
     private void hold(Primitive needed, Primitive dependant, Node node) {
         if (!review.running().isHealthy(needed) || review.running().mustStop(needed)) return;
-        if (mustStopForRecovery(needed, new HashSet<>())) return;
+        if (mustStopForRecovery(needed, new HashSet<>())
+                || NodeShutdowns.isReleased(needed, review.holds())) return;
         boolean isHeld = review.holds().holdOf(needed).isPresent();
 
         var strength = isHeld ? Strength.KEEP_RUNNING : Strength.KEEP_NODE;

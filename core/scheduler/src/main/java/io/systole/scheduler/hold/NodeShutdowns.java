@@ -6,8 +6,10 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.InconclusiveChange;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.plan.ActionPlan;
@@ -40,18 +42,26 @@ record NodeShutdowns(Situation situation) {
                     node.isClusterNode()
                             && situation.of(node).shuttingDown()
                             && situation.of(node).isClean();
-            if (!isShuttingDown || isWorthWaitingFor(node) || awaitsFitHost(node, holds)) continue;
+            if (!isShuttingDown
+                    || isWorthWaitingFor(node)
+                    || awaitsFitHost(node, holds)
+                    || awaitsOtherInstance(node, holds, analysis)) continue;
             if (possible == null) possible = runnableActions(analysis);
             for (Primitive resource : situation.runningOn(node))
                 if (isManaged(resource) && !canLeave(resource, node, analysis.plan(), possible))
                     stuck.add(resource);
         }
         if (stuck.isEmpty()) return List.of();
+        // What was held for their sake is held again only if that is still needed.
+        var released = new ArrayList<>(stuck);
+        for (Hold hold : holds.inPlace())
+            if (hold.reason() instanceof HoldReason.NeededBy need && stuck.contains(need.user()))
+                released.add(hold.resource());
         var everywhere = bansOnAllNodes(stuck);
         var onLeavingNodes =
                 everywhere.stream().filter(it -> situation.of(it.node()).shuttingDown());
         return Stream.of(everywhere, onLeavingNodes.toList())
-                .map(bans -> holds.without(stuck).with(/* more= */ List.of(), bans))
+                .map(bans -> holds.without(released).with(/* more= */ List.of(), bans))
                 .toList();
     }
 
@@ -64,10 +74,30 @@ record NodeShutdowns(Situation situation) {
                         .toList());
     }
 
+    static boolean isReleased(Primitive resource, Holds holds) {
+        return holds.bans().stream()
+                .anyMatch(it ->
+                        it.resource() == resource && it.reason() instanceof BanReason.Shutdown);
+    }
+
     /// Whether a VM is held on the node because no fit host can take the VM. Such a hold ends at the deadline of the shutdown.
     private static boolean awaitsFitHost(Node node, Holds holds) {
         return holds.inPlace().stream()
                 .anyMatch(it -> it.node() == node && it.reason() instanceof HoldReason.NoFitHost);
+    }
+
+    /// Whether a clone's last instance is held on the node for a dependant, while the plan starts another instance.
+    private static boolean awaitsOtherInstance(Node node, Holds holds, ImpactAnalysis analysis) {
+        return holds.inPlace().stream()
+                .filter(it -> it.node() == node && !it.resource().isUnique())
+                .filter(it ->
+                        it.reason() instanceof HoldReason.NeededBy need && need.node() != node)
+                .flatMap(it -> ServingInstances.interchangeableWith(it.resource()).stream())
+                .flatMap(it -> analysis.chosen(it).stream())
+                .anyMatch(it ->
+                        it.is(Task.START)
+                                && !it.isOn(node)
+                                && !analysis.stuckActions().contains(it));
     }
 
     private boolean isManaged(Primitive resource) {

@@ -133,7 +133,8 @@ public final class PlanCost {
                         && !(it.resource().top() instanceof Clone)
                         && it.cause().chain().stream()
                                 .flatMap(link -> situation.of(link).active().stream())
-                                .noneMatch(node -> situation.of(node).isDrained());
+                                .map(situation::of)
+                                .noneMatch(node -> node.isDrained() && !node.shuttingDown());
         return new Loss(
                 it.resource(),
                 harm,
