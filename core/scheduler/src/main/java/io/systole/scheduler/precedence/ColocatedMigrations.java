@@ -20,19 +20,33 @@ import java.util.Optional;
 /// `continuity` policy has these orders.
 ///
 /// Example: `web` must run with `disk`, and migrates. The migration may fail, so `disk` stays on the source until `web` has left.
-/// On the target, `disk` is ready before `web` arrives. If both migrate live, both stay up and neither waits for the other.
+/// On the target, `disk` is ready before `web` arrives. If both migrate live, both stay up and neither waits for the other. If only
+/// `disk` migrates, `web` starts after its arrival.
 public record ColocatedMigrations(PlanDraft draft, Situation situation, Needs needs) {
     public void add(Assignment assignment) {
         for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::add);
     }
 
     private void add(Primitive dependant) {
-        if (!(draft.moveOf(dependant) instanceof MoveKind.Live(var from, var to, _))) return;
         // Needs that apply only while the dependant is promoted are left out.
         for (Need need : needs.of(dependant))
             if (need.kind() == Need.Kind.COLOCATION && !need.whenPromoted())
                 need.resource()
-                        .forEachPrimitive(partner -> add(dependant, from, to, partner, need));
+                        .forEachPrimitive(partner -> {
+                            if (draft.moveOf(dependant)
+                                    instanceof MoveKind.Live(var from, var to, _))
+                                add(dependant, from, to, partner, need);
+                            else startAfterArrival(dependant, partner);
+                        });
+    }
+
+    private void startAfterArrival(Primitive dependant, Primitive partner) {
+        if (draft.moveOf(partner) instanceof MoveKind.Live(_, var to, _))
+            relate(
+                    actionOn(to, partner, Task.MIGRATE_FROM),
+                    actionOn(to, dependant, Task.START),
+                    OrderFlag.PLAIN,
+                    OrderFlag.YIELDS);
     }
 
     private void add(Primitive dependant, Node from, Node to, Primitive partner, Need need) {
