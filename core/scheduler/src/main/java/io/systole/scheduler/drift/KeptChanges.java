@@ -92,11 +92,7 @@ public final class KeptChanges {
     /// under the same number, and one that has timed out is followed by the next.
     private List<Difference> afterUnconfirmedChange(
             Primitive resource, Node node, HistoryEntry answer, int attempt) {
-        // A new DC may have queued the monitor behind a migration, so that the VM had left.
-        boolean hasLeft =
-                situation.of(resource).halfDone().filter(it -> it.source() == node).isPresent();
-        if (answer.isPending() || hasLeft)
-            return List.of(monitorOrReplace(resource, node, attempt));
+        if (answer.isPending()) return List.of(monitorOrReplace(resource, node, attempt));
         if (answer.status() == ExecutionStatus.TIMED_OUT.code())
             return List.of(monitorOrReplace(resource, node, attempt + 1));
         // The change monitor has not found the resource. `doubt` is present if that result is

@@ -96,6 +96,7 @@ final class NodeReport {
                 .filter(it ->
                         it.interval().isRecurring()
                                 || ChangeMonitor.isResult(it)
+                                || ArrivalMonitor.isResult(it)
                                 || (it.isProbe()
                                         && it.expectedExitCode() == ExitCode.OK
                                         && !it.isAfterKeptChange()))

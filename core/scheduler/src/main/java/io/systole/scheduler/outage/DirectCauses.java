@@ -143,7 +143,8 @@ final class DirectCauses {
         if (assignment.locks().containsKey(resource))
             return Optional.of(InterruptionCause.SHUTDOWN_LOCK);
         if (activity.isLocationUncertain()) return Optional.of(InterruptionCause.IN_DOUBT);
-        if (isStoppedByDrain(resource)) return Optional.of(InterruptionCause.DRAIN_STOPS);
+        if (isStoppedByDrain(resource) && !migratesLive(resource))
+            return Optional.of(InterruptionCause.DRAIN_STOPS);
         if (displaced.contains(resource) && !migratesLive(resource))
             return Optional.of(InterruptionCause.DISPLACED);
         if (isInterruptedByChange(resource))

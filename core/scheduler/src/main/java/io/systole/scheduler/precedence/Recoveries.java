@@ -35,7 +35,7 @@ public final class Recoveries {
     }
 
     /// Whether neither the action's resource nor an interchangeable instance runs healthy on a clean node. For a
-    /// promotion, only promoted instances count.
+    /// promotion, only promoted instances count. One that its host has not found after a change may have crashed.
     private static boolean isDown(PlannedAction action, Situation situation) {
         Primitive resource = action.primitive().orElseThrow();
         var instances =
@@ -46,6 +46,7 @@ public final class Recoveries {
                 .map(situation::of)
                 .noneMatch(it ->
                         !it.failed()
+                                && !it.change().isMissed()
                                 && it.active().stream()
                                         .anyMatch(node -> situation.of(node).isClean())
                                 && (action.is(Task.START) || it.role() == Role.PROMOTED));

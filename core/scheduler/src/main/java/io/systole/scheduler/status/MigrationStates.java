@@ -6,6 +6,7 @@ import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ChangeMonitor;
 import io.systole.scheduler.migrationhistory.DomainReports;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.migrationhistory.MigrationAttempt;
@@ -367,12 +368,14 @@ final class MigrationStates {
     }
 
     /// Whether a possible hidden operation puts the VM in doubt. A VM without a recurring monitor seems to have one after every
-    /// rewrite of its history. So such a VM is in doubt only if it would be stopped on some node.
+    /// rewrite of its history. So such a VM is in doubt only if it would be stopped on some node, or if a [ChangeMonitor]
+    /// might be queued behind its migration, and then miss it.
     private boolean isWorthAProbe(Primitive resource) {
         var activity = builder.of(resource);
         return activity.failed
                 || activity.active.size() > 1
                 || !activity.leftovers.isEmpty()
+                || ChangeMonitor.isWantedFor(resource)
                 || resource.operations().stream()
                         .anyMatch(it -> it.interval().isRecurring() && it.isEnabled());
     }
