@@ -95,6 +95,7 @@ final class ImpactJudge {
         boolean hasToStop =
                 !mayMigrate(resource)
                         || facts.hasUsedUpItsMigrations(resource, home)
+                        || activity.change().doubt().filter(it -> !it.endsByItself()).isPresent()
                         || possibleNodes.of(resource).isEmpty();
         if (facts.situation().of(home).shuttingDown() && hasToStop)
             return Optional.of(Necessity.NODE_LEAVES);

@@ -87,7 +87,7 @@ record PacemakerComparison(
         for (Loss loss : ours) {
             Primitive resource = loss.resource();
             if (theirHarm(resource, stock).isPresent()) continue;
-            if (!loss.harm().isStop() && needsSwitchoverOfDrain(resource, stock)) continue;
+            if (!loss.harm().isStop() && needsSwitchover(resource, stock)) continue;
             boolean isWorse =
                     facts.competesForRoom(resource) || sparesPartner(loss, stock)
                             ? losesMore && stock.isPossible()
@@ -115,15 +115,13 @@ record PacemakerComparison(
                 && theirHarm(resource, stock).equals(Optional.of(Harm.VM_STOPS));
     }
 
-    /// It must run with a promoted instance that we keep on a drained host, and Pacemaker interrupts a VM for the switchover.
-    private boolean needsSwitchoverOfDrain(Primitive resource, StockPlan stock) {
+    /// It must run with a promoted instance that we keep where it is, and Pacemaker interrupts a VM for the switchover.
+    private boolean needsSwitchover(Primitive resource, StockPlan stock) {
         return facts.constraints().thisWith(resource.top()).stream()
                         .filter(it -> it.primaryRole() == Role.PROMOTED)
                         .flatMap(it -> it.primary().primitives().stream())
                         .filter(it -> facts.of(it).role() == Role.PROMOTED)
-                        .filter(it -> changes.all(it, Task.DEMOTE).isEmpty())
-                        .flatMap(it -> facts.home(it).stream())
-                        .anyMatch(it -> facts.situation().of(it).isDrained())
+                        .anyMatch(it -> changes.all(it, Task.DEMOTE).isEmpty())
                 && facts.primitives().stream()
                         .anyMatch(it ->
                                 theirHarm(it, stock)
@@ -204,6 +202,11 @@ record PacemakerComparison(
                         || judge.hasLostMinimum(resource)
                         || judge.followsAllowedInterruption(resource, new HashSet<>())
                         || givesWayToShutdown(resource)
+                        || facts.of(resource)
+                                .change()
+                                .doubt()
+                                .filter(it -> !it.endsByItself())
+                                .isPresent()
                         || judge.necessity(resource).filter(EXCEPTIONS::contains).isPresent());
     }
 }

@@ -109,7 +109,7 @@ final class StockPlan {
     }
 
     /// It goes to a host that can't run it or lacks its partner, migrates where that has just failed, is disturbed during its migration, or is moved
-    /// against its `on-drain`.
+    /// against its `on-drain` or with doubtful parameters.
     private boolean isMishandled(Primitive resource) {
         var activity = facts.of(resource);
         var targets =
@@ -123,6 +123,7 @@ final class StockPlan {
         boolean isMigrating =
                 activity.requiredNode().isPresent()
                         && !(activity.migration() instanceof MigrationState.GivenUp);
+        if (activity.change().doubt().isPresent() && !targets.isEmpty()) return true;
         if (isMigrating || isInDoubt(resource))
             return includes(resource, Task.STOP) || !targets.isEmpty();
         return targets.stream().anyMatch(activity.unfit()::exclude)

@@ -48,9 +48,6 @@ final class DelayJudge {
     /// The VMs whose last call on a host was a `migrate_to`.
     private final Set<Health.Place> justMigrated = new HashSet<>();
 
-    /// Those for which a new DC had queued that call behind the migration of a former one.
-    private final Set<Health.Place> queued = new HashSet<>();
-
     /// The drained hosts that were up at the last look.
     private List<NodeName> drained = List.of();
 
@@ -133,8 +130,8 @@ final class DelayJudge {
         var place = new Health.Place(call.resource(), host);
         if (!call.is(Task.MIGRATE_TO)) {
             justMigrated.remove(place);
-            queued.remove(place);
-        } else if (!justMigrated.add(place)) queued.add(place);
+            health.queued.remove(place);
+        } else if (!justMigrated.add(place)) health.queued.add(place);
         if (!call.is(Task.START)) return;
         health.unwatched.remove(call.resource());
         Duration delay = delays.remove(call.resource());
@@ -164,7 +161,7 @@ final class DelayJudge {
         return !health.leaving.contains(source)
                 && !health.unclean.contains(source)
                 && !health.hanging.contains(migration.call().resource())
-                && !queued.contains(new Health.Place(migration.call().resource(), source))
+                && !health.queued.contains(new Health.Place(migration.call().resource(), source))
                 && migration.began().isAfter(health.lastControllerLoss);
     }
 

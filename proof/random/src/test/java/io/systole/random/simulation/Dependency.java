@@ -35,14 +35,7 @@ record Dependency(String first, String then, boolean restarts) {
     /// Also those between the members of a group. Sets and clones are left out.
     static List<Dependency> in(Element document) {
         var found = new ArrayList<Dependency>();
-        for (Element order : mandatoryOrders(document))
-            found.addAll(
-                    between(
-                            document,
-                            order,
-                            "first",
-                            "then",
-                            order.attribute("symmetrical", "true").equals("true")));
+        for (Element order : mandatoryOrders(document)) found.addAll(of(order, document));
         for (Element group : tops(document).filter(it -> it.is("group")).toList()) {
             List<String> members = singles(document, group.id());
             for (int i = 1; i < members.size(); i++)
@@ -53,29 +46,19 @@ record Dependency(String first, String then, boolean restarts) {
 
     /// The orderings between such primitives that only put two starts in sequence.
     static List<Dependency> optionalIn(Element document) {
-        var found = new ArrayList<Dependency>();
-        for (Element order : all(document, "rsc_order"))
-            if (!isMandatory(order))
-                found.addAll(between(document, order, "first", "then", /* restarts= */ false));
-        return found;
+        return all(document, "rsc_order").stream()
+                .filter(it -> !isMandatory(it))
+                .flatMap(it -> of(it, document).stream())
+                .toList();
     }
 
-    /// The mandatory colocations between such primitives: `then` must run with `first`.
-    static List<Dependency> colocationsIn(Element document) {
+    private static List<Dependency> of(Element order, Element document) {
+        boolean restarts =
+                isMandatory(order) && order.attribute("symmetrical", "true").equals("true");
         var found = new ArrayList<Dependency>();
-        for (Element rule : all(document, "rsc_colocation"))
-            if (rule.attribute("score", "").equals("INFINITY"))
-                found.addAll(between(document, rule, "with-rsc", "rsc", /* restarts= */ false));
-        return found;
-    }
-
-    /// @param first the attribute of the constraint that names the first resource; likewise `then`
-    private static List<Dependency> between(
-            Element document, Element constraint, String first, String then, boolean restarts) {
-        var found = new ArrayList<Dependency>();
-        for (String one : singles(document, constraint.attribute(first, "")))
-            for (String other : singles(document, constraint.attribute(then, "")))
-                found.add(new Dependency(one, other, restarts));
+        for (String first : singles(document, order.attribute("first", "")))
+            for (String then : singles(document, order.attribute("then", "")))
+                found.add(new Dependency(first, then, restarts));
         return found;
     }
 

@@ -1,5 +1,6 @@
 package io.systole.random.simulation;
 
+import io.systole.control.edit.CibValues;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.simulated.AgentCall;
@@ -32,6 +33,9 @@ final class DependencyJudge {
     /// Where their primitives have run, until a stop or the loss of the host. The cluster may not know yet of a crash there.
     private final Set<Health.Place> believed = new HashSet<>();
 
+    /// Those whose last start was called before the cluster could know that all others were lost.
+    private final Set<Dependency.OnAny> startedAsSpare = new HashSet<>();
+
     /// The stops that have been called, and have yet to take effect.
     private final Set<Health.Place> stopping = new HashSet<>();
 
@@ -60,7 +64,9 @@ final class DependencyJudge {
                 stopping.remove(it);
                 believed.remove(it);
             }
-        believed.removeIf(it -> !cluster.host(it.host()).isUp());
+        believed.removeIf(it ->
+                !cluster.host(it.host()).isUp()
+                        && !CibValues.isOnline(cluster.document(), it.host()));
         layout.redundantDependencies().forEach(this::update);
         for (Dependency.OnAny it : layout.redundantDependencies())
             for (String first : it.firsts())
@@ -73,8 +79,12 @@ final class DependencyJudge {
         if (first.isEmpty()) down.add(dependency);
         else if (down.remove(dependency)
                 && dependency.firsts().stream().noneMatch(health::mayBeFrozen)
-                && believed.stream().noneMatch(it -> dependency.firsts().contains(it.resource())))
-            noteBoot(first.get(), dependency.then());
+                && !isBelieved(dependency)
+                && !startedAsSpare.contains(dependency)) noteBoot(first.get(), dependency.then());
+    }
+
+    private boolean isBelieved(Dependency.OnAny dependency) {
+        return believed.stream().anyMatch(it -> dependency.firsts().contains(it.resource()));
     }
 
     private void noteBoot(String first, String then) {
@@ -89,6 +99,14 @@ final class DependencyJudge {
 
     void called(AgentCall call, NodeName host) {
         if (call.is(Task.STOP)) stopping.add(new Health.Place(call.resource(), host));
+        for (Dependency.OnAny it : layout.redundantDependencies())
+            if (call.is(Task.START) && it.firsts().contains(call.resource())) {
+                if (believed.stream()
+                        .anyMatch(place ->
+                                it.firsts().contains(place.resource())
+                                        && !stopping.contains(place))) startedAsSpare.add(it);
+                else startedAsSpare.remove(it);
+            }
         if (!call.is(Task.START) || runs(call.resource())) return;
         for (Dependency it : layout.dependencies())
             if (it.then().equals(call.resource())

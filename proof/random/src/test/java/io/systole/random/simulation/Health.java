@@ -40,6 +40,9 @@ final class Health {
     /// VMs whose last `migrate_to` hangs before it copies anything, so that there is nothing to abort.
     final Set<String> hanging = new HashSet<>();
 
+    /// Where a new DC has queued the last `migrate_to` of a VM behind that of a former one.
+    final Set<Place> queued = new HashSet<>();
+
     /// Of the DC, or by a restart. A migration that began earlier may be supervised by nobody.
     Instant lastControllerLoss = Instant.EPOCH;
 

@@ -29,7 +29,6 @@ record Layout(
         List<Disk> disks,
         List<Dependency> dependencies,
         List<Dependency> optionalOrders,
-        List<Dependency> colocations,
         List<Dependency.OnAny> redundantDependencies,
         boolean hasUtilization,
         boolean blocksOnFailure) {
@@ -70,7 +69,6 @@ record Layout(
                 disks,
                 Dependency.in(document),
                 Dependency.optionalIn(document),
-                Dependency.colocationsIn(document),
                 Dependency.OnAny.in(document),
                 !all(document, "utilization").isEmpty(),
                 all(document, "op").stream()

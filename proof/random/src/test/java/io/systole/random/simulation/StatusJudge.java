@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// Holds the status against what really runs, and takes its promises at their word.
 final class StatusJudge {
@@ -238,14 +237,17 @@ final class StatusJudge {
                 && health.incompatible.isEmpty();
     }
 
-    /// A dependency or partner that has died unnoticed stops its dependants whenever the cluster finds that out.
+    /// A dependency that has died unnoticed restarts its dependants whenever the cluster finds that out. A partner that is down
+    /// may stop the resource likewise, or move it in order to start.
     private boolean hasItsDependencies(String resource) {
-        return Stream.concat(
-                        layout.dependencies().stream().filter(Dependency::restarts),
-                        layout.colocations().stream())
-                .filter(it -> it.then().equals(resource))
-                .map(Dependency::first)
-                .allMatch(it -> !cluster.running().hosts(it).isEmpty() && hasItsDependencies(it));
+        return layout.dependencies().stream()
+                        .filter(it -> it.then().equals(resource) && it.restarts())
+                        .map(Dependency::first)
+                        .allMatch(it ->
+                                !cluster.running().hosts(it).isEmpty() && hasItsDependencies(it))
+                && layout.singles().stream()
+                        .filter(it -> layout.arePartners(resource, it))
+                        .allMatch(running()::contains);
     }
 
     private int interruptions(String resource) {

@@ -4,7 +4,6 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.control.edit.CibValues;
-import io.systole.control.facts.PublishedFacts;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.HistoryBuilder;
 import io.systole.control.history.JournalEntry;
@@ -159,7 +158,7 @@ final class TimelineJudge {
     /// Without the definition an agent denies a guest that runs, too, so its answer is no notice.
     private boolean isHidden(String vm, NodeName host) {
         return outages(vm).getLast().end() == End.UNNOTICED
-                && PublishedFacts.of(cluster.document(), host).contains(vm + " definition-missing ")
+                && health.undefined.contains(new Health.Place(vm, host))
                 && isNoticed(vm, host);
     }
 
