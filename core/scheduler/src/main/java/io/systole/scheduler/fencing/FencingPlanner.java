@@ -99,12 +99,13 @@ public final class FencingPlanner {
     }
 
     /// Whether the node has a VM for which no stop is planned, so that a shutdown would not wait for the VM. That happens
-    /// if the plan finishes a migration to the node, or leaves a stray guest alone.
+    /// if the plan finishes a migration to the node, or leaves a VM alone that is stray or in doubt, and may run there.
     private boolean hasVmWithoutStop(Node node) {
         if (!situation.inventory().policy().has(Behavior.WAIT_BEFORE_SHUTDOWN)) return false;
         return situation.inventory().all().stream()
                 .map(it -> situation.of(it).migrations())
-                .anyMatch(it -> it.isMigratingTo(node) || it.state().isStrayOn(node));
+                .anyMatch(
+                        it -> it.isMigratingTo(node) || it.state().possibleNodes().contains(node));
     }
 
     private boolean anyManaged() {
