@@ -7,10 +7,12 @@ import io.systole.scheduler.candidate.RoomCandidates;
 import io.systole.scheduler.candidate.TargetRotation;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.hold.HoldPlanner;
+import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.recovery.AwaitedJobs;
 import io.systole.scheduler.recovery.PostponedMigrations;
@@ -35,8 +37,9 @@ import java.util.stream.Stream;
 /// 1. No running service loses its room to another resource.
 /// 2. VMs migrate to make room for VMs that are down.
 /// 3. The moves that were skipped as mere preferences are made.
-/// 4. Resources are placed as Pacemaker would place them ([PacemakerPlacement]).
-/// 5. Resources that can't start get no room.
+/// 4. Less important resources give up their room.
+/// 5. Resources are placed as Pacemaker would place them ([PacemakerPlacement]).
+/// 6. Resources that can't start get no room.
 ///
 /// Finally [TargetRotation], [PostponedMigrations] and [AwaitedJobs] may change the best plan, provided that its cost does not rise.
 ///
@@ -48,6 +51,9 @@ final class ReplanningLoop {
 
     /// Limits how many skipped moves are tried one by one, because each attempt is a complete candidate.
     private static final int MAX_SINGLE_MOVES = 16;
+
+    /// Limits for how many resources one plan displaces others. The next transition goes on with the rest.
+    private static final int MAX_DISPLACEMENTS = 4;
 
     private final Policy policy;
     private final HoldPlanner holdPlanner;
@@ -109,7 +115,7 @@ final class ReplanningLoop {
         return best;
     }
 
-    /// Plans the first candidate from these holds, then the five alternatives, and returns the cheapest.
+    /// Plans the first candidate from these holds, then the alternatives, and returns the cheapest.
     private Result cheapestFrom(Holds initial) {
         CandidatePlan first = planning.apply(initial);
         var room = new RoomCandidates(holdPlanner);
@@ -117,8 +123,21 @@ final class ReplanningLoop {
         best = tryAlternative(best, room::withRoomKept);
         best = tryAlternative(best, room::withRoomForStopped);
         best = withSkippedMoves(best);
+        best = withOthersDisplaced(best, room);
         best = withPacemakersPlacement(best, first);
         return tryAlternative(best, room::withUnusedRoomFreed);
+    }
+
+    /// Finds room for one resource after another, for as long as that lowers the cost.
+    private Result withOthersDisplaced(Result bestSoFar, RoomCandidates room) {
+        Result best = bestSoFar;
+        for (int i = 0; i < MAX_DISPLACEMENTS; i++) {
+            List<Primitive> losses = best.plan().cost().avoidableLosses();
+            Result next = tryAlternative(best, it -> room.withOthersDisplaced(it, losses));
+            if (next.equals(best)) break;
+            best = next;
+        }
+        return best;
     }
 
     /// Sends a VM whose migrations keep failing to another target, so that each target gets its turn. The recursion ends because
@@ -160,12 +179,17 @@ final class ReplanningLoop {
             // accepted if they wait only for repeated monitors, which take seconds.
             Result postponed =
                     runRounds(planning.apply(plan.holds().with(holds, /* moreBans= */ List.of())));
-            if (postponed.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())
-                    && (migrations.delaysShutdown()
-                            || postponed.plan().urgent().includes(plan.urgent()))
-                    && plan.feasible()
-                            .migrating()
-                            .containsAll(postponed.plan().feasible().migrating())) return postponed;
+            List<Primitive> left = postponed.plan().feasible().migrating();
+            boolean isAcceptable =
+                    postponed.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())
+                            && (migrations.delaysShutdown()
+                                    || postponed.plan().urgent().includes(plan.urgent()))
+                            && plan.feasible().migrating().containsAll(left);
+            // Some of the migrations that are left may be able to wait, too.
+            if (isAcceptable)
+                return left.size() < plan.feasible().migrating().size()
+                        ? withRecoveriesFirst(postponed, standing)
+                        : postponed;
         }
         return best;
     }
@@ -219,8 +243,16 @@ final class ReplanningLoop {
         return best;
     }
 
+    /// A hold that has exempted a resource from its orderings is dropped: in this candidate its dependency may boot.
     private Result planCandidate(Holds initial) {
-        return planCandidate(planning.apply(initial));
+        var exempted =
+                initial.inPlace().stream()
+                        .filter(it ->
+                                it.reason() instanceof HoldReason.Spares
+                                        && initial.keepsRunning(it.resource()))
+                        .map(Hold::resource)
+                        .toList();
+        return planCandidate(planning.apply(initial.without(exempted)));
     }
 
     /// Plans one candidate to its end: runs the rounds, releases the holds that would keep a host from shutting down, and

@@ -1,5 +1,6 @@
 package io.systole.scheduler.assignment;
 
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
@@ -50,13 +51,16 @@ public final class Assigner {
     }
 
     /// A resource that is migrating to a node, or has to stay on one, takes its capacity there before anything else is
-    /// placed.
+    /// placed. Under `continuity` that includes a resource that the cluster may not stop.
     private static void reserve(Primitive resource, AssignmentContext context) {
-        context.situation
-                .of(resource)
-                .requiredNode()
-                .filter(_ -> context.builder.nextRole(resource) != Role.STOPPED)
-                .ifPresent(node -> context.builder.reserve(resource, node));
+        var activity = context.situation.of(resource);
+        if (context.builder.nextRole(resource) != Role.STOPPED
+                && activity.requiredNode().isPresent())
+            context.builder.reserve(resource, activity.requiredNode().get());
+        else if (!activity.managed() && context.inventory.policy().has(Behavior.BALANCE_CALMLY))
+            context.situation
+                    .currentNode(resource)
+                    .ifPresent(node -> context.builder.reserve(resource, node));
     }
 
     /// Places the connections to remote nodes. A connection whose migration is half done prefers the target of that

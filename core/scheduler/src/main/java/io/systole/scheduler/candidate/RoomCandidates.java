@@ -35,7 +35,7 @@ public final class RoomCandidates {
                 .with(new RoomByMigration(review, nodes).forStopped(), /* moreBans= */ List.of());
     }
 
-    /// Returns the present holds. If a service would be stopped because other resources take its room, adds fixed placements that
+    /// Returns the present holds. If a service would be stopped because others take its room or exclude it, adds fixed placements that
     /// keep the service on its node, and likewise every resource that the plan does not move. Resources whose node is
     /// decided by an unfinished migration are left alone.
     public Holds withRoomKept(ImpactAnalysis analysis) {
@@ -46,7 +46,9 @@ public final class RoomCandidates {
         List<Primitive> crowdedOut =
                 analysis.interruptions().stream()
                         .filter(it ->
-                                it.hasNoPlace() && nodes.lacksOnlyRoom(it.resource(), it.from()))
+                                it.hasNoPlace()
+                                        && (nodes.lacksOnlyRoom(it.resource(), it.from())
+                                                || isExcluded(it, nodes, analysis)))
                         .map(Interruption::resource)
                         .toList();
         if (crowdedOut.isEmpty()) return assignment.holds();
@@ -63,6 +65,25 @@ public final class RoomCandidates {
         return assignment.holds().with(placements, /* moreBans= */ List.of());
     }
 
+    /// Whether the resource could stay on its node, but for another that it must not run with.
+    private static boolean isExcluded(
+            Interruption it, AvailableNodes nodes, ImpactAnalysis analysis) {
+        return analysis.assignment().of(it.from()).isUsable()
+                && !analysis.assignment().initialScores(it.resource()).of(it.from()).isNegative()
+                && nodes.hasExcludedResource(it.resource(), it.from());
+    }
+
+    /// Returns the present holds, changed by the [Displacement] for the greatest of these losses that has one.
+    public Holds withOthersDisplaced(ImpactAnalysis analysis, List<Primitive> losses) {
+        var review = planner.review(analysis);
+        return losses.stream()
+                .filter(it -> !it.utilization().isEmpty())
+                .flatMap(it -> Displacement.of(it, review).stream())
+                .findFirst()
+                .map(it -> it.addedTo(review))
+                .orElse(review.holds());
+    }
+
     /// Returns the present holds, plus bans for the resources that were given room although they can't start.
     public Holds withUnusedRoomFreed(ImpactAnalysis analysis) {
         var situation = analysis.situation();
@@ -71,7 +92,10 @@ public final class RoomCandidates {
             if (resource instanceof Primitive it && hasUnusedRoom(it, analysis))
                 for (Node node : situation.inventory().nodes())
                     bans.add(new Holds.Ban(it, node, new BanReason.CannotStart()));
-        return analysis.assignment().holds().with(/* more= */ List.of(), bans);
+        return analysis.assignment()
+                .holds()
+                .without(bans.stream().map(Holds.Ban::resource).distinct().toList())
+                .with(/* more= */ List.of(), bans);
     }
 
     /// Whether a stopped resource takes capacity on its assigned node, although the plan has no start for it.

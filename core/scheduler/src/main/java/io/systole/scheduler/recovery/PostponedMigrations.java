@@ -85,6 +85,11 @@ public final class PostponedMigrations {
     public Optional<List<Hold>> forRoom(List<Primitive> losses) {
         return losses.stream()
                 .filter(it -> analysis.assignment().node(it).isEmpty() && !migrating.isEmpty())
+                // For a resource that could run on, the holds would never end.
+                .filter(it ->
+                        !situation.isServing(it)
+                                || situation.of(it).active().stream()
+                                        .anyMatch(node -> situation.of(node).shuttingDown()))
                 .findFirst()
                 .map(down ->
                         holds(

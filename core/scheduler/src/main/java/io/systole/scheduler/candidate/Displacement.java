@@ -1,0 +1,106 @@
+package io.systole.scheduler.candidate;
+
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.Utilization;
+import io.systole.scheduler.replanning.AvailableNodes;
+import io.systole.scheduler.replanning.PlanReview;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A way to find room for a resource that is down, or whose host shuts down: others give up their room on one node. These are
+/// resources of a lower priority, and clone instances that nothing there uses. The cost of the resulting plan decides whether that is done.
+///
+/// @param others those that give way, the least important first
+record Displacement(Primitive resource, Node node, List<Primitive> others) {
+    /// Instances come first, then the lowest priority.
+    private static final Comparator<Primitive> BY_IMPORTANCE =
+            Comparator.comparing(Primitive::isUnique).thenComparingInt(it -> it.top().priority());
+
+    /// Returns the displacement that spares the most important resources, and then the most.
+    static Optional<Displacement> of(Primitive resource, PlanReview review) {
+        var running = review.running();
+        boolean canStay =
+                running.isHealthy(resource)
+                        && !review.situation().of(running.node(resource)).shuttingDown();
+        if (canStay || !resource.isUnique() || review.assignment().node(resource).isPresent())
+            return Optional.empty();
+        var nodes = new AvailableNodes(review);
+        return review.situation().inventory().nodes().stream()
+                .filter(node -> nodes.lacksOnlyRoom(resource, node))
+                .flatMap(node -> on(node, resource, review).stream())
+                .min(
+                        Comparator.comparing(
+                                        (Displacement it) -> it.others.getLast(), BY_IMPORTANCE)
+                                .thenComparingInt(it -> it.others.size()));
+    }
+
+    /// Takes the room of all that may give way, and then gives it back to as many as possible, the most important first.
+    private static Optional<Displacement> on(Node node, Primitive resource, PlanReview review) {
+        Utilization room = Utilization.read(node.utilization());
+        var others = new ArrayList<Primitive>();
+        for (Resource any : review.situation().inventory().all())
+            if (any instanceof Primitive it
+                    && review.assignment().node(it).equals(Optional.of(node))) {
+                if (mayGiveWay(it, resource, review) && (it.isUnique() || isIdle(it, node, review)))
+                    others.add(it);
+                else room = room.minus(Utilization.neededBy(it));
+            }
+        Utilization need = Utilization.neededBy(resource);
+        if (!room.suffices(need)) return Optional.empty();
+        // Among equals, what runs there already keeps its room before what would only come.
+        others.sort(
+                BY_IMPORTANCE.thenComparing(
+                        it -> review.situation().of(it).active().contains(node)));
+        for (Primitive other : List.copyOf(others).reversed()) {
+            Utilization left = room.minus(Utilization.neededBy(other));
+            if (!left.suffices(need)) continue;
+            room = left;
+            others.remove(other);
+        }
+        return Optional.of(new Displacement(resource, node, others)).filter(_ -> !others.isEmpty());
+    }
+
+    private static boolean mayGiveWay(Primitive other, Primitive resource, PlanReview review) {
+        var activity = review.situation().of(other);
+        return (!other.isUnique() || other.top().priority() < resource.top().priority())
+                && activity.managed()
+                && !activity.blocked()
+                && activity.requiredNode().isEmpty()
+                && review.needs().of(resource).stream().noneMatch(it -> it.includes(other));
+    }
+
+    private static boolean isIdle(Primitive instance, Node node, PlanReview review) {
+        return review.situation().runningOn(node).stream()
+                .filter(it -> it.top() != instance.top())
+                .flatMap(it -> review.needs().of(it).stream())
+                .noneMatch(it -> it.includes(instance));
+    }
+
+    /// Returns the reviewed plan's holds, with the resource on the node. What runs there stays, except for the others.
+    Holds addedTo(PlanReview review) {
+        var purpose = new DirectedMove.Spares(resource, /* isDown= */ true);
+        var staying =
+                review.situation().runningOn(node).stream()
+                        .filter(it ->
+                                !others.contains(it)
+                                        && review.running().staysOn(it, node, review.assignment()))
+                        .filter(it ->
+                                review.needs().of(it).stream()
+                                        .noneMatch(
+                                                need -> others.stream().anyMatch(need::includes)));
+        return review.holds()
+                .without(others)
+                .with(
+                        Stream.concat(Stream.of(resource), staying)
+                                .map(it -> new DirectedMove(it, node, purpose))
+                                .toList(),
+                        /* moreBans= */ List.of());
+    }
+}
