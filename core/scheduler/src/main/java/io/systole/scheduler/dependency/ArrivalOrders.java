@@ -62,7 +62,13 @@ record ArrivalOrders(
         Node to = assignment.node(user).orElseThrow();
         for (Primitive server : serving.afterTransition(supplier.resource(), supplier.task(), to)) {
             var comesUp = new Event(server, supplier.task());
-            boolean dispensable = isDispensable(supplier, server, user, to);
+            // A migration is no start, so it needs nothing of a start-only ordering.
+            boolean outlivesServer =
+                    flags.has(OrderFlag.ONE_WAY)
+                            && canKeepRunning(user)
+                            && migrates(user, to)
+                            && assignment.node(server).isEmpty();
+            boolean dispensable = outlivesServer || isDispensable(supplier, server, user, to);
             orders.add(
                     comesUp,
                     dependant,

@@ -28,11 +28,10 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         if (isByShutdown(resource, cause)) return Justification.CONSENTED;
         // A dependency can't start, but the resource could stay as it is. No setting allows that.
         if (cause.kind().canKeepRunningWithoutDependency()) return Justification.UNASKED;
+        if (hasNowhereToRelocate(resource, cause)) return Justification.UNASKED;
         boolean consented =
                 cause.isOwn()
-                        ? mayBeStopped(resource)
-                                && !hasNowhereToRelocate(resource, cause)
-                                && !staysDownWhileDependencyRuns(resource, cause)
+                        ? mayBeStopped(resource) && !staysDownWhileDependencyRuns(resource, cause)
                         : mayStopForDependency(resource, cause);
         return consented ? Justification.CONSENTED : Justification.UNASKED;
     }

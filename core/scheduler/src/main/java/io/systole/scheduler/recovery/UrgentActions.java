@@ -1,5 +1,6 @@
 package io.systole.scheduler.recovery;
 
+import io.systole.model.Role;
 import io.systole.model.StepNumber.Note.CrashCheck;
 import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
@@ -42,7 +43,7 @@ public final class UrgentActions {
             if (action.isFencing())
                 works.put(
                         action, new UrgentWork.Fencing(action.node().orElseThrow().name().value()));
-        addRecoveries(possible);
+        addRecoveries(possible, planned);
         for (PlannedAction action : possible.chosen())
             if (action.is(Task.MONITOR))
                 urgentMonitor(action).ifPresent(it -> works.put(action, it));
@@ -54,8 +55,12 @@ public final class UrgentActions {
 
     /// Adds the recoveries that can begin in this transition. While a half-done migration is being finished, the recoveries
     /// of failed resources count even if they can't, because they may be left out only until that migration has ended.
-    private void addRecoveries(ActionPlan possible) {
+    private void addRecoveries(ActionPlan possible, ImpactAnalysis planned) {
         Set<PlannedAction> recoveries = Recoveries.find(paths, situation);
+        recoveries.addAll(
+                paths.chosen(it ->
+                        Recoveries.bringsUp(it)
+                                && isAwaitedForPromotion(it.primitive().orElseThrow(), planned)));
         // `find` leaves out a failed clone instance while another instance is up. Its recovery is
         // urgent work too, but does not justify postponing a migration.
         for (PlannedAction action : paths.chosen(Recoveries::bringsUp))
@@ -71,6 +76,18 @@ public final class UrgentActions {
                     || (isAnyMigrationHalfDone && situation.of(resource).failed()))
                 works.put(action, new UrgentWork.Recovery(resource.baseId()));
         }
+    }
+
+    /// Whether a resource is down for lack of a promoted instance. A plan can promote this one only after it has started.
+    private boolean isAwaitedForPromotion(Primitive instance, ImpactAnalysis planned) {
+        return planned.constraints().all().withThis(instance.top()).stream()
+                .filter(it -> it.primaryRole() == Role.PROMOTED && it.score().isInfinity())
+                .flatMap(it -> it.dependent().primitives().stream())
+                .anyMatch(it ->
+                        it.isUnique()
+                                && it.targetRole() != Role.STOPPED
+                                && !situation.isServing(it)
+                                && planned.assignment().node(it).isEmpty());
     }
 
     /// Whether the action is the arrival of a migration that an earlier transition has begun.
