@@ -143,7 +143,13 @@ final class SafetyChecks {
                 if (!goneFrom(resident, node).isEmpty())
                     end -= amount(resident.utilization(), kind);
             for (Arrival arrival : arrivals) end += amount(arrival.resource().utilization(), kind);
-            endsBadly |= end > Math.max(capacity, now);
+            int recovered =
+                    residents.stream()
+                            .filter(it ->
+                                    facts.of(it).failed() && changes.includes(it, Task.START, node))
+                            .mapToInt(it -> amount(it.utilization(), kind))
+                            .sum();
+            endsBadly |= end + recovered > Math.max(capacity, now - recovered);
             for (Arrival last : arrivals) {
                 if (amount(last.resource().utilization(), kind) == 0) continue;
                 int load = now;

@@ -185,9 +185,12 @@ final class DelayJudge {
                 .anyMatch(it -> layout.arePartners(vm, it.getKey()));
     }
 
+    private Stream<Dependency> orders() {
+        return Stream.concat(layout.dependencies().stream(), layout.optionalOrders().stream());
+    }
+
     private boolean isOrderedAfter(String vm, String first) {
-        return layout.dependencies().stream()
-                        .anyMatch(it -> it.then().equals(vm) && it.first().equals(first))
+        return orders().anyMatch(it -> it.then().equals(vm) && it.first().equals(first))
                 || layout.redundantDependencies().stream()
                         .anyMatch(it -> it.then().equals(vm) && it.firsts().contains(first));
     }
@@ -202,8 +205,7 @@ final class DelayJudge {
                         .anyMatch(it ->
                                 it.machine().equals(migration.resource())
                                         && health.everFailed.contains(it.resource()))
-                || Stream.concat(layout.dependencies().stream(), layout.optionalOrders().stream())
-                        .filter(it -> it.then().equals(vm))
+                || orders().filter(it -> it.then().equals(vm))
                         .map(Dependency::first)
                         .anyMatch(it ->
                                 cluster.running().hosts(it).isEmpty() && mayNeed(it, migration));

@@ -115,8 +115,11 @@ final class EventJudge {
                                     || health.everFaulty.contains(resource));
             case ClusterEvent.ArrivalFailed(var resource, var host, _) ->
                     wasCalled(Task.MIGRATE_FROM, resource, host);
-            case ClusterEvent.OperationFailed(var resource, var host, var task, _) ->
-                    wasCalled(task, resource, host);
+            case ClusterEvent.OperationFailed(var resource, var host, var task, _) -> {
+                // A stop that is only slow may time out, too.
+                if (task.equals(Task.STOP)) health.unclean.add(host);
+                yield wasCalled(task, resource, host);
+            }
             case ClusterEvent.MonitorFailed(var resource, var host, _) ->
                     !runs(resource, host)
                             || health.faulty.contains(resource)

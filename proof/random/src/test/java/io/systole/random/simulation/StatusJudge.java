@@ -60,12 +60,20 @@ final class StatusJudge {
                             really.containsAll(hosts)
                                     || (isFaulty && health.hasStaleFacts)
                                     || (isFaulty && !isWatched(resource))
-                                    || health.mayBeFrozen(resource);
+                                    || health.mayBeFrozen(resource)
+                                    || (health.forgotten.contains(resource)
+                                            && !health.isReported(resource)
+                                            && !really.isEmpty()
+                                            && hosts.containsAll(really));
                     case UNHEALTHY ->
                             !cluster.services().isUp(resource)
                                     || health.everFailed.contains(resource);
                     case DOWN, DISABLED -> really.isEmpty();
-                    case FAILED -> really.isEmpty() || isFaulty || layout.blocksOnFailure();
+                    case FAILED ->
+                            really.isEmpty()
+                                    || isFaulty
+                                    || layout.blocksOnFailure()
+                                    || (health.alarms.containsKey(resource) && !hasQuorum());
                     case MIGRATING, STARTING, STOPPING -> false;
                     case UNKNOWN ->
                             isFaulty
@@ -198,6 +206,8 @@ final class StatusJudge {
 
     void tryShutdown() {
         recover();
+        // The probes after the shutdown would find that out, and stop what has stayed for its sake.
+        if (layout.machines().stream().anyMatch(this::hasDiedUnnoticed)) return;
         List<NodeName> hosts =
                 status().hosts().stream()
                         .filter(HostStatus::mayShutDown)
