@@ -17,6 +17,7 @@ import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.situation.ResourceActivity;
+import io.systole.scheduler.situation.Situation;
 import java.util.HashMap;
 import java.util.Optional;
 
@@ -30,15 +31,12 @@ public final class ArrivalMonitorPlanner {
     private ArrivalMonitorPlanner() {}
 
     public static void plan(
-            PlanDraft draft,
-            Primitive resource,
-            MoveKind move,
-            ResourceActivity activity,
-            Inventory inventory) {
+            PlanDraft draft, Primitive resource, MoveKind move, Situation situation) {
+        Inventory inventory = situation.inventory();
         if (inventory.policy().has(Behavior.CHECK_AFTER_MIGRATION))
             ArrivalMonitor.of(resource)
                     .filter(_ -> isHarmless(inventory, resource))
-                    .ifPresent(check -> planForMove(draft, resource, move, activity, check));
+                    .ifPresent(check -> planForMove(draft, resource, move, situation, check));
     }
 
     /// Whether the monitor is safe: its result doesn't replace the migration's history entry, as it would before
@@ -58,7 +56,7 @@ public final class ArrivalMonitorPlanner {
             PlanDraft draft,
             Primitive resource,
             MoveKind move,
-            ResourceActivity activity,
+            Situation situation,
             ArrivalMonitor check) {
         switch (move) {
             case MoveKind.Live live -> {
@@ -72,9 +70,10 @@ public final class ArrivalMonitorPlanner {
                         .ifPresent(start -> draft.relate(monitor, start, OrderFlag.PLAIN));
             }
             // A resource that stays may still be restarted in this plan. The monitor then runs
-            // before the stop.
+            // before the stop. On a node that is to be fenced it would never run.
             case MoveKind.None _ ->
-                    missedCheck(activity)
+                    missedCheck(situation.of(resource))
+                            .filter(node -> situation.of(node).isClean())
                             .ifPresent(node -> {
                                 Action monitor = obtainMonitor(draft, resource, node, check);
                                 draft.order(

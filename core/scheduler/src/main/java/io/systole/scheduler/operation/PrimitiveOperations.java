@@ -83,8 +83,7 @@ final class PrimitiveOperations {
         RecurringMonitors.plan(planning, resource);
         if (move instanceof MoveKind.Live live)
             LiveMigrationActions.plan(draft, resource, live, planning.situation());
-        ArrivalMonitorPlanner.plan(
-                draft, resource, move, activity, planning.situation().inventory());
+        ArrivalMonitorPlanner.plan(draft, resource, move, planning.situation());
     }
 
     /// Plans the stop of each leftover of a migration.
