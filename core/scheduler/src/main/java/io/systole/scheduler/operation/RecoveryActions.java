@@ -2,6 +2,7 @@ package io.systole.scheduler.operation;
 
 import static io.systole.scheduler.plan.ActionOrder.side;
 
+import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -51,6 +52,12 @@ public final class RecoveryActions {
         Action clear = draft.obtain(resource, Task.CLEAR_FAILCOUNT, node, Necessity.REQUIRED);
         // The controller does not wait for a result of this action.
         clear.setMeta("op_no_wait", "true");
+        // The clearing ends the transition, and the next plan would not know of the failure.
+        var situation = planning.situation();
+        if (situation.inventory().policy().has(Behavior.READ_HIDDEN_FAILURES)
+                && situation.of(resource).failed()
+                && !resource.isConnection())
+            draft.order(side(resource, Task.STOP), side(clear), OrderFlag.PLAIN, OrderFlag.YIELDS);
         // PULLS_THEN: a required fencing also makes the clearing required.
         afterFencingOf.ifPresent(remote ->
                 draft.order(
