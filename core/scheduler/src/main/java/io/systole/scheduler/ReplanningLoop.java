@@ -12,7 +12,6 @@ import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Hold;
-import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.recovery.AwaitedJobs;
 import io.systole.scheduler.recovery.PostponedMigrations;
@@ -243,16 +242,8 @@ final class ReplanningLoop {
         return best;
     }
 
-    /// A hold that has exempted a resource from its orderings is dropped: in this candidate its dependency may boot.
     private Result planCandidate(Holds initial) {
-        var exempted =
-                initial.inPlace().stream()
-                        .filter(it ->
-                                it.reason() instanceof HoldReason.Spares
-                                        && initial.keepsRunning(it.resource()))
-                        .map(Hold::resource)
-                        .toList();
-        return planCandidate(planning.apply(initial.without(exempted)));
+        return planCandidate(planning.apply(initial));
     }
 
     /// Plans one candidate to its end: runs the rounds, releases the holds that would keep a host from shutting down, and

@@ -73,8 +73,9 @@ public final class PostponedBoots {
     /// see the guest (`isOutOfSight`).
     private static boolean cannotBeStoppedYet(ResourceActivity activity) {
         MigrationState state = activity.migration();
+        // Another probe may clear the failure of one, so that no recovery follows.
         return activity.managed()
-                && !activity.failed()
+                && (!activity.failed() || !state.toProbe().isEmpty())
                 && (state.route().isPresent() || (state.isInDoubt() && !state.isOutOfSight()));
     }
 }

@@ -9,6 +9,7 @@ import io.systole.scheduler.need.BootDependency;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.need.PostponedBoots;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.OrderFlag;
@@ -88,7 +89,16 @@ public final class RestartsAfterBoot {
                 && !activity.isLocationUncertain()
                 && !(dependant.top() instanceof Clone)
                 && assignment.isManaged(dependant)
-                && !assignment.holds().keepsRunning(dependant);
+                && (!assignment.holds().keepsRunning(dependant) || isOnlySpared(dependant));
+    }
+
+    /// Whether an earlier round has held the dependant only for its own sake, as while its dependency could not start.
+    private boolean isOnlySpared(Primitive dependant) {
+        return assignment
+                .holds()
+                .holdOf(dependant)
+                .filter(it -> it.reason().equals(new HoldReason.Spares(dependant)))
+                .isPresent();
     }
 
     /// Returns the starts of the resource's dependencies that are down, or none if one of them stays down.
@@ -139,6 +149,11 @@ public final class RestartsAfterBoot {
             for (Action start : draft.all(dependant, Task.START)) {
                 draft.addRelation(
                         boot, start, OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_THEN));
+                // The hold would stop the flag.
+                if (assignment.holds().keepsRunning(dependant)) {
+                    start.require();
+                    start.suggestReason(ActionReason.Effect.REQUIRED, boot);
+                }
                 if (!start.isMigratable()) continue;
                 start.setMigratable(false);
                 start.suggestReason(ActionReason.Effect.NOT_LIVE, boot);
