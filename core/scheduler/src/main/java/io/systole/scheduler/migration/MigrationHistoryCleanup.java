@@ -5,6 +5,7 @@ import io.systole.cib.status.HistoryOrder;
 import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.plan.Action;
@@ -54,6 +55,8 @@ public final class MigrationHistoryCleanup {
                         // The meta-attribute for failed service checks is up to date.
                         && !activity.health().isNoteStale()
                         && activity.pending().isEmpty()
+                        // Only the record of the stop keeps such a VM off during a drain.
+                        && (activity.isActive() || resource.onDrain() != OnDrain.STOP)
                         // Afterwards a leftover would look like the VM.
                         && activity.migrations().leftovers().isEmpty()
                         // No migration dictates the resource's node, and no target is in backoff.

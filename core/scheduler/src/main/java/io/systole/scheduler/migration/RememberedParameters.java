@@ -6,6 +6,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.drift.KeptChanges;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ArrivalMonitor;
 import io.systole.scheduler.migrationhistory.ChangeMonitor;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.OrderFlag;
@@ -38,7 +39,10 @@ final class RememberedParameters {
         // This class applies only to a resource that runs on one node without a failure, that an
         // extra monitor can't harm, and that awaits no restart.
         boolean applies =
-                (activity.change().isKept() || ChangeMonitor.isWantedFor(resource))
+                (activity.change().isKept()
+                                || ChangeMonitor.isWantedFor(resource)
+                                || histories.stream()
+                                        .anyMatch(RememberedParameters::hasOnlyPassedCheck))
                         && activity.active().size() == 1
                         && !activity.failed()
                         && KeptChanges.isMonitorHarmless(
@@ -108,6 +112,7 @@ final class RememberedParameters {
             if (!situation.of(resource).active().contains(node)) continue;
             var deletion = deletions.stream().filter(it -> it.isOn(node)).findFirst();
             if (deletion.isEmpty()
+                    && !hasOnlyPassedCheck(history)
                     && history.record().entries().stream()
                             .noneMatch(RememberedParameters::isUnexpectedProbeResult)) continue;
             Action reminder =
@@ -121,6 +126,18 @@ final class RememberedParameters {
             return Optional.of(reminder);
         }
         return Optional.empty();
+    }
+
+    /// Whether a `migration-check` has replaced the only entry by which a change of the parameters would be noticed. That
+    /// concerns any VM.
+    private static boolean hasOnlyPassedCheck(OperationHistory history) {
+        var once =
+                history.record().entries().stream()
+                        .filter(it -> !it.interval().isRecurring() && !it.isLastFailure())
+                        .toList();
+        return once.size() == 1
+                && ArrivalMonitor.isResult(once.getFirst())
+                && once.getFirst().succeeded();
     }
 
     /// Whether the entry is a probe with an unexpected result. A failed `migration-check` counts, too, because it has replaced

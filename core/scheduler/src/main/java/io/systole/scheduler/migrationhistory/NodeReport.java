@@ -64,13 +64,13 @@ final class NodeReport {
     }
 
     /// Whether the resource seems to run on the node, although no arrival was recorded and no [ArrivalMonitor] has completed
-    /// since.
+    /// since. A [ChangeMonitor] counts as one, because it replaces that entry.
     boolean isUnconfirmedArrival() {
         return answer() == ProbeAnswer.RUNS
                 && !hasArrived()
                 && entries.stream()
                         .noneMatch(entry ->
-                                ArrivalMonitor.isResult(entry)
+                                (ArrivalMonitor.isResult(entry) || ChangeMonitor.isResult(entry))
                                         && entry.isCompleted()
                                         && isLater(entry));
     }

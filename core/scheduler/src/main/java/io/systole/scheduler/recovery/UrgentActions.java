@@ -5,6 +5,7 @@ import io.systole.model.StepNumber.Note.CrashCheck;
 import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ChangeMonitor;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.plan.ActionPlan;
@@ -103,6 +104,10 @@ public final class UrgentActions {
         // The check of a suspected crash is the first step of the recovery.
         if (monitor.meta().containsKey(CrashCheck.META))
             return Optional.of(new UrgentWork.Recovery(resource.baseId()));
+        // A host that has not found the VM after a change is asked again, and may report a crash.
+        if (monitor.meta().containsKey(ChangeMonitor.NAME)
+                && situation.of(resource).change().isMissed())
+            return Optional.of(new UrgentWork.RepeatedMonitor(resource.baseId()));
         String code = monitor.meta().get(MonitorRetry.META);
         // `question()` numbers the repetitions of a failed monitor from 1. It is 0 once a
         // repetition has answered.

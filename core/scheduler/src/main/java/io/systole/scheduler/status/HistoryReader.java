@@ -199,7 +199,9 @@ final class HistoryReader {
         var foundNowhere =
                 misses.stream()
                         .filter(it ->
-                                builder.of(it.resource()).active.isEmpty() && it.node().isClean())
+                                builder.of(it.resource()).active.isEmpty()
+                                        && it.node().isClean()
+                                        && !mayHaveArrivedSince(it))
                         .toList();
         for (Miss miss : foundNowhere) {
             var activity = builder.of(miss.resource());
@@ -208,6 +210,21 @@ final class HistoryReader {
             builder.recordFailure(miss.resource(), miss.node(), miss.probe(), /* masked= */ false);
             new ActivityRecorder(builder).add(miss.resource(), miss.node(), /* failed= */ true);
         }
+    }
+
+    /// Whether a host has lost its history since the probe, perhaps with the record of another migration. The VM is then
+    /// looked for as any other that seems stopped.
+    private boolean mayHaveArrivedSince(Miss miss) {
+        return builder.inventoryBuilder.nodes().stream()
+                .filter(it -> it.isClusterNode() && builder.of(it).isClean())
+                .map(it -> context.status().entries(it.name().value(), miss.resource().id()))
+                .anyMatch(entries ->
+                        entries.stream()
+                                .allMatch(it ->
+                                        it.isProbe()
+                                                && !it.isAfterKeptChange()
+                                                && HistoryOrder.compareAcrossNodes(it, miss.probe())
+                                                        > 0));
     }
 
     /// A node that must be fenced can't repeat a monitor, so its unconfirmed failures count: the resource is marked as
