@@ -20,6 +20,7 @@ import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -100,7 +101,12 @@ public final class PacemakerPlacement {
                     .currentNode(instance)
                     .filter(left::remove)
                     .ifPresent(node -> kept.put(instance, node));
-        for (Resource instance : clone.children()) {
+        // A further node goes to an instance that is down, if there is one: another may have to
+        // stay.
+        for (Resource instance :
+                clone.children().stream()
+                        .sorted(Comparator.comparing(it -> situation.of(it).isActive()))
+                        .toList()) {
             Optional<Node> node =
                     kept.containsKey(instance) || left.isEmpty()
                             ? Optional.ofNullable(kept.get(instance))

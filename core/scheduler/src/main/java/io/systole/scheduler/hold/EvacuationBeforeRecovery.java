@@ -14,6 +14,8 @@ import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.FixedPlacement;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.replanning.AvailableNodes;
 import io.systole.scheduler.replanning.PlanRestrictions;
@@ -56,7 +58,20 @@ final class EvacuationBeforeRecovery {
     }
 
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
-        return found.withFixedPlacements(new EvacuationBeforeRecovery(review).moves());
+        var evacuation = new EvacuationBeforeRecovery(review);
+        return found.withFixedPlacements(evacuation.moves())
+                .withFixedPlacements(evacuation.holdsOfSparedInstances());
+    }
+
+    /// Holds each instance that a VM was to avoid, if this plan no longer stops it. That ends the VM's move.
+    private List<Hold> holdsOfSparedInstances() {
+        var holds = new ArrayList<Hold>();
+        for (FixedPlacement fixed : assignment.holds().all())
+            if (fixed instanceof DirectedMove(var vm, _, DirectedMove.Avoids(var instance, _))
+                    && running.canBeHeld(instance)
+                    && !analysis.interrupts(instance))
+                holds.add(running.hold(instance, new HoldReason.Spares(vm)));
+        return holds;
     }
 
     /// Drops each move whose reason is gone: a later round has held the healthy instance whose stop the VM was to avoid.

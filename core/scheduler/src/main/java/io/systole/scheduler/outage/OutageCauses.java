@@ -259,6 +259,12 @@ final class OutageCauses {
                 if (isDown(first)
                         && !isServedByAnother(resource, first)
                         && !isOneOfEnough(resource, first)) next.add(first);
+        // An instance that could stay is the cause rather than one whose node shuts down.
+        next.sort(
+                Comparator.comparing(it ->
+                        !it.isUnique()
+                                && situation.of(it).active().stream()
+                                        .anyMatch(node -> situation.of(node).shuttingDown())));
         for (Primitive culprit : next) {
             if (isOnlyDownElsewhere(culprit, resource, next)) continue;
             var found = follow(culprit, chain, seen);

@@ -14,6 +14,7 @@ import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.placement.UtilizationLine;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.situation.NodeCondition;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -81,15 +82,29 @@ public record PlanFaults(
                 .count();
     }
 
-    /// Counts the nodes whose capacity is exceeded. The default placement strategy ignores capacity.
+    /// Counts the nodes whose capacity is exceeded, unless they only keep what they have. The default placement strategy ignores capacity.
     private static long overfilled(ImpactAnalysis analysis) {
         if (analysis.situation().inventory().options().placement() == PlacementStrategy.DEFAULT)
             return 0;
         return analysis.assignment().utilizationLines().stream()
                 .filter(it ->
-                        it instanceof UtilizationLine.Remaining(_, Utilization free)
+                        it instanceof UtilizationLine.Remaining(Node node, Utilization free)
+                                && gainsLoad(node, analysis)
                                 && free.byName().values().stream().anyMatch(left -> left < 0))
                 .count();
+    }
+
+    private static boolean gainsLoad(Node node, ImpactAnalysis analysis) {
+        return analysis.situation().inventory().all().stream()
+                .anyMatch(it ->
+                        it instanceof Primitive resource
+                                && !resource.utilization().isEmpty()
+                                && analysis.assignment().node(resource).equals(Optional.of(node))
+                                && (analysis.situation().of(resource).failed()
+                                        || !analysis.situation()
+                                                .of(resource)
+                                                .active()
+                                                .contains(node)));
     }
 
     /// Counts the placements that break a mandatory colocation: without the partner for INFINITY, or beside it for

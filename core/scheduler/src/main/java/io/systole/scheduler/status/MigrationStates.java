@@ -120,7 +120,7 @@ final class MigrationStates {
             activity.leftovers.clear();
             return status(activity, maybeCopying.get(), /* decidesNode= */ true, failedTargets);
         }
-        int failures = failuresInBackoff(failedTargets);
+        int failures = failuresInBackoff(failedTargets, activity.active);
         boolean isManagedAndActive = activity.managed && !activity.active.isEmpty();
         // A resource that has to stop is stopped wherever it may run. That does not work if the
         // target's agent can't see the guest, because its stop would leave the guest running.
@@ -157,10 +157,12 @@ final class MigrationStates {
         return status(activity, state, decidesNode, failedTargets);
     }
 
-    private static int failuresInBackoff(List<AvoidedTarget> failedTargets) {
+    /// The failures to a node on which the resource has been started since don't count.
+    private static int failuresInBackoff(List<AvoidedTarget> failedTargets, List<Node> active) {
         int failures = 0;
         for (AvoidedTarget target : failedTargets)
-            if (!target.isOver()) failures += target.failures();
+            if (!target.isOver() && !active.contains(target.target()))
+                failures += target.failures();
         return failures;
     }
 
