@@ -75,7 +75,7 @@ final class Tables {
                     recovery     | inventory transfer migrationhistory service situation constraint placement need plan precedence outage replanning
                     ban          | inventory hostfact situation constraint placement need plan outage replanning
                     hold         | inventory transfer migrationhistory situation constraint placement need plan outage replanning ban
-                    candidate    | inventory transfer migrationhistory hostfact situation constraint placement plan outage replanning hold
+                    candidate    | inventory transfer migrationhistory hostfact situation constraint placement need plan outage replanning hold
                     explain      | inventory transfer migrationhistory hostfact service alarm situation drift observe constraint placement plan outage recovery
                     .            | *
                     """);

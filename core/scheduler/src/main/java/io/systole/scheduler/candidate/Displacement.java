@@ -1,5 +1,6 @@
 package io.systole.scheduler.candidate;
 
+import io.systole.model.Role;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -77,10 +78,11 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
     }
 
     private static boolean isIdle(Primitive instance, Node node, PlanReview review) {
-        return review.situation().runningOn(node).stream()
-                .filter(it -> it.top() != instance.top())
-                .flatMap(it -> review.needs().of(it).stream())
-                .noneMatch(it -> it.includes(instance));
+        return review.situation().of(instance).role() != Role.PROMOTED
+                && review.situation().runningOn(node).stream()
+                        .filter(it -> it.top() != instance.top())
+                        .flatMap(it -> review.needs().of(it).stream())
+                        .noneMatch(it -> it.includes(instance));
     }
 
     /// Returns the reviewed plan's holds, with the resource on the node. What runs there stays, except for the others.

@@ -46,7 +46,8 @@ record StopWithoutConsent(PlanReview review) implements HoldRule {
         // A shutdown is consent to an outage, so it waits only for a cause that ends by itself.
         boolean mayStay =
                 !review.situation().of(interruption.from()).shuttingDown()
-                        || interruption.cause().kind().endsByItself();
+                        || interruption.cause().kind().endsByItself()
+                        || review.situation().of(resource).halfDone().isPresent();
         if (!mayStay || !review.running().canBeHeld(resource) || holds.keepsRunning(resource))
             return Optional.empty();
         boolean isHeld = holds.of(resource).isPresent();

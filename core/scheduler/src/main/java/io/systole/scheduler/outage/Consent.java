@@ -2,7 +2,6 @@ package io.systole.scheduler.outage;
 
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.OnMove;
-import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.Interruption.Cause;
 import io.systole.scheduler.situation.Situation;
@@ -28,7 +27,7 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         if (isByShutdown(resource, cause)) return Justification.CONSENTED;
         // A dependency can't start, but the resource could stay as it is. No setting allows that.
         if (cause.kind().canKeepRunningWithoutDependency()) return Justification.UNASKED;
-        if (hasNowhereToRelocate(resource, cause)) return Justification.UNASKED;
+        if (hasNowhereToGo(resource, cause)) return Justification.UNASKED;
         boolean consented =
                 cause.isOwn()
                         ? mayBeStopped(resource) && !staysDownWhileDependencyRuns(resource, cause)
@@ -36,10 +35,11 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         return consented ? Justification.CONSENTED : Justification.UNASKED;
     }
 
-    /// Whether the interruption begins on a node that shuts down. False if waiting for a probe or a start would avoid the
+    /// Whether the interruption begins on a node that shuts down. False if waiting for a probe, a start or an arrival would avoid the
     /// interruption, or if the root leaves live and the resource runs elsewhere.
     private boolean isByShutdown(Primitive resource, Cause cause) {
         return !cause.kind().endsByItself()
+                && situation.of(resource).halfDone().isEmpty()
                 && isOnLeavingNode(cause.root())
                 && (effects.live(cause.root()).isEmpty() || isOnLeavingNode(resource));
     }
@@ -57,11 +57,12 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         };
     }
 
-    /// `on-drain=relocate` lets a VM that can migrate restart elsewhere. Only `stop` lets it stay down.
-    private static boolean hasNowhereToRelocate(Primitive resource, Cause cause) {
+    /// `on-drain` lets a VM that can migrate restart elsewhere. Only the drain of its own host with `stop` lets it stay down,
+    /// which is a cause of its own.
+    private boolean hasNowhereToGo(Primitive resource, Cause cause) {
         return resource.isMigratable()
-                && resource.onDrain() == OnDrain.RELOCATE
-                && cause.kind() == InterruptionCause.NO_PLACE;
+                && cause.kind() == InterruptionCause.NO_PLACE
+                && effects.assignment.node(resource).isEmpty();
     }
 
     /// Whether the resource would be stopped and not moved, while a dependency that can migrate keeps running. The default
