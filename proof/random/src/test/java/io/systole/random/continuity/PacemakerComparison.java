@@ -88,8 +88,9 @@ record PacemakerComparison(
             Primitive resource = loss.resource();
             if (theirHarm(resource, stock).isPresent()) continue;
             if (!loss.harm().isStop() && needsSwitchover(resource, stock)) continue;
+            boolean isTradeOff = facts.competesForRoom(resource) || sparesPartner(loss, stock);
             boolean isWorse =
-                    facts.competesForRoom(resource) || sparesPartner(loss, stock)
+                    isTradeOff
                             ? losesMore && stock.isPossible()
                             : loss.harm().isStop() && !stock.usesUnfitHost();
             if (isWorse && !stock.takesFromUnmanaged())

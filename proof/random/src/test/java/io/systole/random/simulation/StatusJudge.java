@@ -255,6 +255,12 @@ final class StatusJudge {
                         .map(Dependency::first)
                         .allMatch(it ->
                                 !cluster.running().hosts(it).isEmpty() && hasItsDependencies(it))
+                && layout.redundantDependencies().stream()
+                        .filter(it -> it.then().equals(resource))
+                        .allMatch(it ->
+                                it.firsts().stream()
+                                        .anyMatch(
+                                                first -> !cluster.running().hosts(first).isEmpty()))
                 && layout.singles().stream()
                         .filter(it -> layout.arePartners(resource, it))
                         .allMatch(running()::contains);
