@@ -20,6 +20,7 @@ import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.plan.PlannedInput;
 import io.systole.scheduler.replanning.PlanRestrictions;
 import io.systole.scheduler.replanning.PlanReview;
 import io.systole.scheduler.situation.Situation;
@@ -53,6 +54,9 @@ final class NeededResources {
     /// The actions that the reviewed plan executes, by resource.
     private final Map<Primitive, List<PlannedAction>> actions = new HashMap<>();
 
+    /// The resources that the plan wants to stop, but can't. Until they are held, all that waits for their room is stuck.
+    private final Set<Primitive> withImpossibleStop = new LinkedHashSet<>();
+
     private final Map<Primitive, Hold> newHolds = new LinkedHashMap<>();
     private final ArrayDeque<Primitive> toExamine = new ArrayDeque<>();
 
@@ -61,6 +65,12 @@ final class NeededResources {
         this.situation = review.situation();
         this.needs = review.needs();
         this.serving = review.serving();
+        for (PlannedAction action : review.analysis().stuckActions())
+            for (PlannedInput input : review.analysis().plan().inputs(action))
+                if (input.isTaken()
+                        && input.action().is(Task.STOP)
+                        && !review.analysis().plan().isRunnable(input.action()))
+                    input.action().primitive().ifPresent(withImpossibleStop::add);
         for (PlannedAction action : review.analysis().plan().chosen())
             action.primitive()
                     .ifPresent(
@@ -75,8 +85,8 @@ final class NeededResources {
     /// Examines every primitive, and holds what it needs. A newly held resource stays, too, so it is examined again.
     private List<Hold> findHolds() {
         // There is nothing to hold if the plan interrupts and demotes nothing.
-        if (actions.keySet().stream().noneMatch(it -> goesDown(it, /* fromPromoted= */ true)))
-            return List.of();
+        if (Stream.concat(actions.keySet().stream(), withImpossibleStop.stream())
+                .noneMatch(it -> goesDown(it, /* fromPromoted= */ true))) return List.of();
         for (Resource resource : situation.inventory().all())
             if (resource instanceof Primitive primitive) toExamine.add(primitive);
         while (!toExamine.isEmpty()) {
@@ -233,6 +243,7 @@ final class NeededResources {
     private boolean goesDown(Primitive resource, boolean fromPromoted) {
         return !newHolds.containsKey(resource)
                 && (review.analysis().interrupts(resource)
+                        || withImpossibleStop.contains(resource)
                         || (fromPromoted && isPlanned(resource, Task.DEMOTE)));
     }
 
