@@ -3,6 +3,7 @@ package io.systole.scheduler.drift;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.NodeState;
 import io.systole.cib.status.ResourceHistory;
+import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Clone;
@@ -152,8 +153,17 @@ final class DriftSearch {
         boolean recurring = entry.interval().isRecurring();
         if (recurring && isInMaintenance(resource, node))
             return List.of(ReloadOrRestart.cancel(resource, node, entry, "maintenance mode"));
-        if (!recurring && !setsParameters(entry)) return List.of();
+        if (recurring ? isLastingFailure(resource, entry) : !setsParameters(entry))
+            return List.of();
         return compare(resource, node, entry, history.rescheduled().contains(entry));
+    }
+
+    /// Whether the entry is a failure of an unmanaged resource, which no plan clears. Its former parameters would restart the
+    /// monitor in each transition.
+    private boolean isLastingFailure(Primitive resource, HistoryEntry entry) {
+        return entry.isLastFailure()
+                && !situation.of(resource).managed()
+                && situation.inventory().policy().has(Behavior.RETRY_FAILED_MONITOR);
     }
 
     private boolean isInMaintenance(Primitive resource, Node node) {

@@ -112,7 +112,8 @@ final class StatusInterpreter {
     /// Notes whether the VM's first service check after its start is still running, so that its dependants wait.
     private void readServiceWait(Primitive vm) {
         var activity = builder.of(vm);
-        if (vm.meta(ServiceHealth.CHECK).isEmpty() || activity.failed) return;
+        boolean isRecovered = activity.failed && !vm.options().unmanaged();
+        if (vm.meta(ServiceHealth.CHECK).isEmpty() || isRecovered) return;
         for (Node host : activity.active)
             if (builder.of(host).online)
                 ServiceWait.of(vm, host, inventoryBuilder.now())
