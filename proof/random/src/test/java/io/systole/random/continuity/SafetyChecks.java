@@ -40,7 +40,7 @@ final class SafetyChecks {
         }
     }
 
-    /// After [#check]: whether a node ends up with more than its capacity and more than it has now, or with resources that must be apart.
+    /// After [#check]: whether a node gains load and ends up with more than its capacity, or with resources that must be apart.
     boolean endsBadly() {
         return endsBadly;
     }
@@ -149,7 +149,9 @@ final class SafetyChecks {
                                     facts.of(it).failed() && changes.includes(it, Task.START, node))
                             .mapToInt(it -> amount(it.utilization(), kind))
                             .sum();
-            endsBadly |= end + recovered > Math.max(capacity, now - recovered);
+            boolean gains =
+                    arrivals.stream().anyMatch(it -> amount(it.resource().utilization(), kind) > 0);
+            endsBadly |= end + recovered > Math.max(capacity, gains ? 0 : now - recovered);
             for (Arrival last : arrivals) {
                 if (amount(last.resource().utilization(), kind) == 0) continue;
                 int load = now;

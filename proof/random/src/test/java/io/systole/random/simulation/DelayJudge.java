@@ -174,7 +174,12 @@ final class DelayJudge {
     /// An idle cluster waits as long for the service of a dependency.
     private boolean awaitsService(String vm) {
         return layout.dependencies().stream()
-                .anyMatch(it -> it.then().equals(vm) && cluster.services().isAwaited(it.first()));
+                        .anyMatch(it ->
+                                it.then().equals(vm) && cluster.services().isAwaited(it.first()))
+                || layout.redundantDependencies().stream()
+                        .filter(it -> it.then().equals(vm))
+                        .anyMatch(
+                                it -> it.firsts().stream().anyMatch(cluster.services()::isAwaited));
     }
 
     /// It can't start on a drained host, where a VM that it may have to run with stays after a failed migration.
