@@ -135,7 +135,7 @@ record ArrivalOrders(
     /// - The dependant is a VM that already runs without the instance. If the instance boots, [RestartsAfterBoot] restarts
     ///   the VM.
     /// - The instance is up and unmanaged, so it keeps running even if its own dependencies stop.
-    /// - The instance starts, or is blocked, on the dependant's node, while another instance of the clone stays up.
+    /// - The instance starts, or is blocked or unmanaged, on the dependant's node, while another instance of the clone stays up.
     private boolean isDispensable(Event supplier, Primitive server, Primitive user, Node to) {
         if (!canKeepRunning(user)) return false;
         boolean ofClone = supplier.resource() instanceof Clone;
@@ -146,7 +146,9 @@ record ArrivalOrders(
                 && serving.isUp(server, supplier.task())
                 && canKeepRunning(server)) return true;
         return ofClone
-                && (!situation.of(server).active().contains(to) || situation.of(server).blocked())
+                && (!situation.of(server).active().contains(to)
+                        || situation.of(server).blocked()
+                        || !situation.of(server).managed())
                 && serving.staysUp(supplier.resource(), supplier.task());
     }
 
