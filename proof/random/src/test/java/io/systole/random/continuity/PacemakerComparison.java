@@ -110,10 +110,11 @@ record PacemakerComparison(
                                         && theirHarm(it, stock).isPresent());
     }
 
-    /// A VM that we only restart, and that Pacemaker stops.
+    /// We only restart it, and Pacemaker stops it.
     private boolean isSpared(Primitive resource, StockPlan stock) {
-        return ourHarm(resource).equals(Optional.of(Harm.VM_RESTARTS))
-                && theirHarm(resource, stock).equals(Optional.of(Harm.VM_STOPS));
+        return ourHarm(resource).equals(Optional.of(Harm.ofStop(resource, /* startsAgain= */ true)))
+                && theirHarm(resource, stock)
+                        .equals(Optional.of(Harm.ofStop(resource, /* startsAgain= */ false)));
     }
 
     /// It must run with a promoted instance that we keep where it is, and Pacemaker interrupts a VM for the switchover.

@@ -354,9 +354,10 @@ final class JudgedCluster {
                 isRefused ? Optional.of(new Fault.Fails(Fault.Done.NOTHING)) : chosen;
         log(() -> Script.nameOf(call, host) + " " + Outcome.of(fault));
         if (fault.isPresent()) health.everFailed.add(resource);
-        if (call.is(Task.START) && health.undefined.contains(new Health.Place(resource, host)))
-            health.everFaulty.add(resource);
-        if (fault.isPresent() && call.is(Task.START)) health.failedStarts.add(resource);
+        boolean isUndefined = health.undefined.contains(new Health.Place(resource, host));
+        if (call.is(Task.START) && isUndefined) health.everFaulty.add(resource);
+        if (call.is(Task.START) && (isUndefined || fault.isPresent()))
+            health.failedStarts.add(resource);
         if (call.is(Task.MIGRATE_TO)) health.hanging.remove(resource);
         if (call.is(Task.MIGRATE_TO) && fault.orElse(null) instanceof Fault.Hangs)
             health.hanging.add(resource);
