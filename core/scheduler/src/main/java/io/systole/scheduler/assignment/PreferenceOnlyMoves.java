@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Keeps a resource on its node if a move would stop a healthy service and only a preference calls for it: an emptier node, or a
 /// [plain location][Location#isStanding] of any score. Applies under `continuity`, unless `on-preference=relocate` is set.
@@ -66,6 +67,7 @@ final class PreferenceOnlyMoves {
                 together.stream()
                         .filter(it -> mustKeepRunning(it, home))
                         .findFirst()
+                        .or(() -> serviceDrawnAlong(together, home))
                         .or(() -> serviceDrivenAway(together, best));
         if (spared.isEmpty()) return best;
         Predicate<Node> mustMoveTo =
@@ -136,13 +138,30 @@ final class PreferenceOnlyMoves {
         return together;
     }
 
+    /// Returns a service that would follow the resources `together` from their node, by a colocation that outweighs its stickiness.
+    private Optional<Primitive> serviceDrawnAlong(Set<Primitive> together, Node home) {
+        return colocationsWith(together)
+                .flatMap(colocation ->
+                        withFollowers(colocation.dependent()).stream()
+                                .filter(it ->
+                                        colocation.score().points()
+                                                > Math.max(0, it.options().stickiness())))
+                .filter(it -> wouldStay(it, home))
+                .findFirst();
+    }
+
+    /// Returns the colocations in which one of the resources, or its group, is the primary.
+    private Stream<Colocation> colocationsWith(Set<Primitive> primaries) {
+        return primaries.stream()
+                .flatMap(it -> it.lineage().stream())
+                .flatMap(it -> context.constraints.withThis(it).stream());
+    }
+
     /// Returns a service that would have to leave the node if the resources `together` moved there: either because of a negative
     /// colocation, or because they would take the service's room. The default placement strategy ignores room.
     private Optional<Primitive> serviceDrivenAway(Set<Primitive> together, Node node) {
         var rival =
-                together.stream()
-                        .flatMap(it -> it.lineage().stream())
-                        .flatMap(it -> context.constraints.withThis(it).stream())
+                colocationsWith(together)
                         .filter(it -> it.score().isMinusInfinity())
                         .flatMap(it -> it.dependent().primitives().stream())
                         .filter(it -> wouldStay(it, node))
