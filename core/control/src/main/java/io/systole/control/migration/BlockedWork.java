@@ -159,8 +159,8 @@ final class BlockedWork {
     }
 
     /// Returns whether a failed migration has probably killed the VM. Most VMs keep running when their migration fails. The
-    /// exceptions are a failure on the target, after the guest has left, and a source that is lost, or whose agent or hypervisor no
-    /// longer finds the guest.
+    /// exceptions are a failure on the target, after the guest has left, and a source that is lost, has stopped the guest since, or
+    /// no longer finds it.
     private boolean isProbablyDead(String vm) {
         if (isReportedAbsent(vm)) return true;
         var reports = MigrationReport.all(latest.document());
@@ -171,10 +171,19 @@ final class BlockedWork {
                 .filter(RecordedMigration::hasFailed)
                 .anyMatch(it ->
                         !it.isDeparture()
+                                || isStoppedSince(it)
                                 || it.foundNothingToMigrate()
                                 || (reports.get(it.transitionKey())
                                                 instanceof MigrationReport.Failed failed
                                         && failed.isGuestGone()));
+    }
+
+    private boolean isStoppedSince(RecordedMigration departure) {
+        return OperationHistories.of(latest.document())
+                .entries(departure.host(), departure.resource())
+                .stream()
+                .anyMatch(it ->
+                        it.task().equals(Task.STOP) && it.callId() > departure.entry().callId());
     }
 
     /// Without fencing, a host that was lost earlier keeps its pending migration, which is then long past.
