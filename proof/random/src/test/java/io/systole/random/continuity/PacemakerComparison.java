@@ -76,7 +76,9 @@ record PacemakerComparison(
         // An exception is left out on both sides, unless Pacemaker harms it more.
         Predicate<Primitive> counts =
                 it -> ourHarm(it).isEmpty() || !isException(it) || isSpared(it, stock);
-        List<Loss> allOurs = losses(it -> ourHarm(it).filter(_ -> counts.test(it)));
+        List<Loss> allOurs =
+                losses(it ->
+                        ourHarm(it).filter(_ -> counts.test(it)).map(harm -> weighed(it, harm)));
         List<Loss> theirs = losses(it -> theirHarm(it, stock).filter(_ -> counts.test(it)));
         boolean losesMore =
                 Arrays.compare(
@@ -96,6 +98,13 @@ record PacemakerComparison(
             if (isWorse && !stock.takesFromUnmanaged())
                 breaches.accept(new Breach(Promise.NEVER_WORSE, resource.id(), describe(loss)));
         }
+    }
+
+    /// The restart after the recovery of a dependency counts last, as that of a service does.
+    private Harm weighed(Primitive resource, Harm harm) {
+        return harm == Harm.VM_RESTARTS && judge.hasLostDependency(resource)
+                ? Harm.SERVICE_RESTARTS
+                : harm;
     }
 
     /// A service moves to be with a VM that Pacemaker interrupts.

@@ -243,8 +243,9 @@ final class StatusJudge {
 
     private boolean isMigratingLong() {
         return health.isSupervised
-                && !cluster.migrations().isEmpty()
-                && health.incompatible.isEmpty();
+                && cluster.migrations().keySet().stream()
+                        .anyMatch(
+                                it -> health.incompatible.isEmpty() || health.hanging.contains(it));
     }
 
     /// A dependency that has died unnoticed restarts its dependants whenever the cluster finds that out. A partner that is down
