@@ -100,7 +100,8 @@ record ArrivalOrders(
             if (dispensable
                     && flags.has(OrderFlag.GATE)
                     && !(supplier.resource() instanceof Clone)
-                    && !migrates(user, to)) orders.add(comesUp, dependant, OrderFlag.ONE_WAY);
+                    && (!migrates(user, to) || hasFailedPart(supplier.resource())))
+                orders.add(comesUp, dependant, OrderFlag.ONE_WAY);
             // If the instance migrates to the target, too, it must have arrived before the
             // dependant's migration begins.
             if (arrivesFromElsewhere(supplier, server, user))
@@ -109,6 +110,12 @@ record ArrivalOrders(
                         new Event(user, Task.MIGRATE_TO),
                         OrderFlag.PLAIN);
         }
+    }
+
+    /// Whether a member has failed or is lost, so that the dependant is restarted instead of being migrated.
+    private boolean hasFailedPart(Resource supplier) {
+        return supplier.primitives().stream()
+                .anyMatch(it -> situation.of(it).isActive() && !situation.isServing(it));
     }
 
     private boolean migrates(Primitive user, Node to) {
