@@ -260,8 +260,9 @@ final class StatusJudge {
                         .filter(it -> it.then().equals(resource))
                         .allMatch(it ->
                                 it.firsts().stream()
-                                        .anyMatch(
-                                                first -> !cluster.running().hosts(first).isEmpty()))
+                                        .anyMatch(first ->
+                                                !cluster.running().hosts(first).isEmpty()
+                                                        && !health.faulty.contains(first)))
                 && layout.singles().stream()
                         .filter(it -> layout.arePartners(resource, it))
                         .allMatch(running()::contains);
