@@ -6,6 +6,7 @@ import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.MultipleActive;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Requires;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.MoveKind;
@@ -71,12 +72,22 @@ public final class MigrationDecision {
         // The changed parameters may name another guest than the running one.
         if (drift.isReplaced(resource)) return Optional.of(Hindrance.REPLACED);
         if (drift.agentChanged(resource)) return Optional.of(Hindrance.AGENT_CHANGED);
+        if (activity.halfDone().isPresent() && mustStopWithoutQuorum(resource))
+            return Optional.of(Hindrance.NO_QUORUM);
         var source = assignment.of(from);
         if (source.unclean() && !source.isBeingEvacuated())
             return Optional.of(Hindrance.SOURCE_UNCLEAN);
         if (assignment.of(to).unclean() && !isArrivingOnEvacuatedNode(activity, to))
             return Optional.of(Hindrance.TARGET_UNCLEAN);
         return Optional.empty();
+    }
+
+    /// Pacemaker would stop a half-migrated VM only on its source. If that host then leaves, no history shows the guest on the target.
+    private boolean mustStopWithoutQuorum(Primitive resource) {
+        return !situation.quorate()
+                && situation.inventory().options().stopsWithoutQuorum()
+                && resource.options().requires() != Requires.NOTHING
+                && situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION);
     }
 
     /// Whether the resource is already active on the target, and stays so. Pacemaker would plan a migration to the target all the
