@@ -5,8 +5,8 @@ import io.systole.model.ForeignText;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.scheduler.transfer.CancelledMigrations;
+import io.systole.scheduler.transfer.DrainNote;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,12 +19,9 @@ import java.util.Set;
 /// and `systole-drain`, which lists the resources that ran on the host. [#end] gives each of them a temporary location rule
 /// ([TemporaryRule]) that moves it back, and keeps `systole-drain` until [#withoutNote] removes it.
 public final class Drain {
-    /// Has a value such as `2026-01-05T08:00:00Z ran=web,db`.
-    private static final String ATTRIBUTE = "systole-drain";
+    private static final String ATTRIBUTE = DrainNote.ATTRIBUTE;
 
     private static final String REASON = "systole-reason";
-
-    private static final String RAN = " ran=";
 
     private Drain() {}
 
@@ -37,7 +34,8 @@ public final class Drain {
 
     /// Puts the host in standby, and notes the time and the resources that are to come back afterwards.
     public static Element begin(Element document, NodeName host, Instant now) {
-        String note = now.truncatedTo(ChronoUnit.SECONDS) + ranText(movableOn(document, host));
+        String note =
+                now.truncatedTo(ChronoUnit.SECONDS) + DrainNote.ranText(movableOn(document, host));
         return CibValues.withAttribute(
                 CibValues.withAttribute(withoutCancelled(document, host), host, ATTRIBUTE, note),
                 host,
@@ -113,33 +111,17 @@ public final class Drain {
 
     /// Returns when the drain began, if that was recorded.
     public static Optional<Instant> since(Element document, NodeName host) {
-        return CibValues.attribute(document, host, ATTRIBUTE)
-                .flatMap(note -> {
-                    try {
-                        return Optional.of(Instant.parse(note.split(" ", 2)[0]));
-                    } catch (DateTimeParseException malformed) {
-                        return Optional.empty();
-                    }
-                });
+        return CibValues.attribute(document, host, ATTRIBUTE).flatMap(DrainNote::parseSince);
     }
 
     /// Returns the resources that ran on the host when the drain began.
     public static List<String> ran(Element document, NodeName host) {
-        List<String> noted = parseRan(CibValues.attribute(document, host, ATTRIBUTE).orElse(""));
+        List<String> noted =
+                DrainNote.parseRan(CibValues.attribute(document, host, ATTRIBUTE).orElse(""));
         if (noted.isEmpty()) return noted;
         // A rule for a resource that has been removed since would be invalid.
         var configured = new HashSet<>(ResourceSettings.ids(document));
         return noted.stream().filter(configured::contains).toList();
-    }
-
-    /// Formats resources as the `ran=` suffix of an attribute's value.
-    public static String ranText(List<String> resources) {
-        return resources.isEmpty() ? "" : RAN + String.join(",", resources);
-    }
-
-    public static List<String> parseRan(String note) {
-        String[] parts = note.split(RAN, 2);
-        return parts.length < 2 ? List.of() : List.of(parts[1].split(","));
     }
 
     /// Returns the resources on the host that can be moved on their own: primitives and groups, but no clones or fence devices.

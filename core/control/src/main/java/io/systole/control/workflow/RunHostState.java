@@ -2,10 +2,10 @@ package io.systole.control.workflow;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
-import io.systole.control.edit.Drain;
 import io.systole.control.workflow.MaintenanceRun.State;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.scheduler.transfer.DrainNote;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -32,7 +32,7 @@ record RunHostState(int position, State state, List<String> words, List<String> 
                                 LenientParser.atLeast(text.split(":", 2)[0], 0),
                                 state,
                                 all.stream().skip(1).filter(it -> !it.startsWith("ran=")).toList(),
-                                Drain.parseRan(text)));
+                                DrainNote.parseRan(text)));
     }
 
     /// Returns the CIB with this state in the host's attribute. A host outside the run has the attribute only to record
@@ -42,7 +42,7 @@ record RunHostState(int position, State state, List<String> words, List<String> 
             return CibValues.withoutAttribute(document, host, ATTRIBUTE);
         String text = words.stream().map(it -> " " + it).collect(Collectors.joining());
         return CibValues.withAttribute(
-                document, host, ATTRIBUTE, position + ":" + state + text + Drain.ranText(ran));
+                document, host, ATTRIBUTE, position + ":" + state + text + DrainNote.ranText(ran));
     }
 
     /// Returns the value of a word, which is the empty string if the word has none.

@@ -3,6 +3,7 @@ package io.systole.scheduler.preference;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.model.Behavior;
 import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
@@ -11,13 +12,17 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.transfer.DrainNote;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /// Keeps resources with `on-drain=stop` stopped as long as their node is drained.
 ///
-/// Once the resource has stopped, only its history shows which node it belongs to: the node on which its last change was a stop.
+/// A resource that has stopped belongs to the node whose [DrainNote] lists it. That outlasts a clean-up, and ends when
+/// the node has shut down. A standby by another tool has no note, so there only the history shows the node: the one on which the
+/// resource's last change was a stop.
 final class DrainStops {
     private DrainStops() {}
 
@@ -28,8 +33,9 @@ final class DrainStops {
             if (!(resource instanceof Primitive primitive)) continue;
             if (primitive.onDrain() != OnDrain.STOP) continue;
             // The histories are searched only if some resource has this option.
-            if (latest.isEmpty()) latest = latestChanges(builder.situation());
-            lastNode(primitive, builder.situation(), latest)
+            if (latest.isEmpty()) latest.putAll(latestChanges(builder.situation()));
+            notedNode(primitive, builder.situation())
+                    .or(() -> lastNode(primitive, builder.situation(), latest))
                     .filter(node -> builder.situation().of(node).isDrained())
                     .ifPresent(_ -> builder.banEverywhere(primitive, Cause.ROLE, "on-drain=stop"));
         }
@@ -40,6 +46,30 @@ final class DrainStops {
         boolean isEarlierThan(HistoryEntry other) {
             return entry.lastChange() < other.lastChange();
         }
+    }
+
+    /// Returns the drained node on which the resource ran when the drain began, unless it has run on another node since.
+    private static Optional<Node> notedNode(Primitive primitive, Situation situation) {
+        if (situation.isServing(primitive)) return Optional.empty();
+        for (Node node : situation.inventory().nodes()) {
+            String note = node.attribute(DrainNote.ATTRIBUTE).orElse("");
+            boolean isDrained = situation.of(node).online() && situation.of(node).isDrained();
+            if (!isDrained || !DrainNote.parseRan(note).contains(primitive.top().id())) continue;
+            long since = DrainNote.parseSince(note).orElse(Instant.EPOCH).getEpochSecond();
+            boolean hasLeft =
+                    situation.histories(primitive).stream()
+                            .filter(it -> it.node() != node)
+                            .flatMap(it -> it.entries().stream())
+                            .anyMatch(it -> it.lastChange() >= since && showsRunning(it));
+            if (!hasLeft) return Optional.of(node);
+        }
+        return Optional.empty();
+    }
+
+    private static boolean showsRunning(HistoryEntry entry) {
+        return entry.succeeded()
+                && entry.exitCode() == ExitCode.OK
+                && !entry.task().equals(Task.STOP);
     }
 
     /// Returns the node where the resource is active, or was before it was stopped.
