@@ -182,10 +182,12 @@ final class DelayJudge {
                                 it -> it.firsts().stream().anyMatch(cluster.services()::isAwaited));
     }
 
-    /// It can't start on a drained host, where a VM that it may have to run with stays after a failed migration.
+    /// It can't start on a drained or banned host, where a VM that it may have to run with stays after a failed migration.
     private boolean awaitsStrandedPartner(String vm) {
         return health.failedDepartures.entrySet().stream()
-                .filter(it -> health.drained.contains(it.getValue()))
+                .filter(it ->
+                        health.drained.contains(it.getValue())
+                                || health.banned.contains(new Health.Place(vm, it.getValue())))
                 .filter(it -> cluster.running().runs(it.getKey(), it.getValue()))
                 .anyMatch(it -> layout.arePartners(vm, it.getKey()));
     }
