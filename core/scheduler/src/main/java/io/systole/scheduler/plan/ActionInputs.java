@@ -46,6 +46,11 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
             // instead.
             if (relation.has(OrderFlag.LEAVES_FIRST) && first.task().isMigration()) return false;
             if (relation.flags().isWithin(notBlocking)) return false;
+            // A migration leaves its VM up, so it need not wait for a dependant that can't be
+            // stopped.
+            if (then.task().isMigration()
+                    && relation.flags().isWithin(notBlocking.with(OrderFlag.SAME_NODE)))
+                return false;
             // `then` needs only some of its earlier actions (`GATE_COUNT`), or `first` is a step of
             // a live migration that was given up (`MIGRATION_CHAIN`). The propagation of orders has
             // already decided whether `then` can run without `first`.
