@@ -52,30 +52,9 @@ record ArrivalOrders(
             // The dependant uses instances on other nodes, which stay up.
             case OTHER_NODES -> awaitLeavingInstances(supplier, user);
             // Too few instances stay up, so the dependant waits for the whole supplier.
-            case ALL -> {
-                orders.add(supplier, dependant, flags);
-                if (flags.has(OrderFlag.PULLS_THEN)) restartAfterLastInstance(supplier, dependant);
-            }
+            case ALL -> orders.add(supplier, dependant, flags);
             case SAME_NODE -> awaitInstancesOnTarget(supplier, dependant, user, flags);
         }
-    }
-
-    /// Restarts the dependant with the recovery of a clone of which no instance serves. An order after the clone itself does
-    /// that only for an instance on the dependant's node.
-    private void restartAfterLastInstance(Event supplier, Event dependant) {
-        if (!(supplier.resource() instanceof Clone clone)
-                || clone.children().stream()
-                        .anyMatch(it -> it.primitives().stream().allMatch(situation::isServing)))
-            return;
-        for (Primitive server : clone.primitives())
-            if (situation.of(server).isActive()
-                    && !situation.isServing(server)
-                    && assignment.node(server).isPresent())
-                orders.add(
-                        new Event(server, supplier.task()),
-                        dependant,
-                        OrderFlag.PLAIN,
-                        OrderFlag.PULLS_THEN);
     }
 
     private void awaitInstancesOnTarget(

@@ -36,9 +36,9 @@ public record BootDependency(List<Resource> members, int minimum) {
                 && !it.toProbe().isEmpty();
     }
 
-    /// Returns the primitives that are down, and whose start would be a part of a boot.
+    /// Returns the primitives that are down, have failed or are lost, and whose start would be a part of a boot.
     public List<Primitive> down(Situation situation) {
-        return booting(situation).stream().filter(it -> !situation.of(it).isActive()).toList();
+        return booting(situation).stream().filter(it -> !situation.isServing(it)).toList();
     }
 
     /// Returns the primitives whose start or restart would be a part of a boot. Of a clone or a set, there are none while

@@ -43,7 +43,8 @@ public final class PostponedBoots {
             if (situation.of(dependant).failed()) continue;
             for (BootDependency dependency : needs.bootDependenciesOf(dependant)) {
                 List<Primitive> down = dependency.down(situation);
-                if ((down.stream().anyMatch(isProbed) || dependency.isInDoubt(situation))
+                if ((down.stream().filter(it -> !situation.of(it).isActive()).anyMatch(isProbed)
+                                || dependency.isInDoubt(situation))
                         && !isStopped.test(
                                 dependant, situation.currentNode(dependant).orElseThrow()))
                     postponed.addAll(down);

@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// Restarts a dependant that is still running when its dependency *boots*: starts after having been down. That happens if a
-/// transition was aborted, or a host was fenced, after the dependency went down and before the dependant was stopped.
+/// Restarts a dependant that is still running when its dependency *boots*: starts after an outage. The orderings alone
+/// miss that if a transition was aborted before the dependant was stopped, or if a clone's last instance is on another host.
 ///
 /// ```
 /// db start        =>        app stop ─> db start ─> app start
@@ -127,14 +127,14 @@ public final class RestartsAfterBoot {
                 .anyMatch(it -> it.isRequired() && it.isRunnable() && !it.isMigratable());
     }
 
-    /// Whether the action really starts a managed resource that is down.
+    /// Whether the action really starts a managed resource that is down, has failed or is lost.
     private boolean isBoot(Action action) {
         return action.is(Task.START)
                 && action.isRequired()
                 && action.isRunnable()
                 && !action.isPseudo()
                 && action.primitive()
-                        .filter(it -> !situation.of(it).isActive() && assignment.isManaged(it))
+                        .filter(it -> !situation.isServing(it) && assignment.isManaged(it))
                         .isPresent();
     }
 
