@@ -98,10 +98,10 @@ public final class RoomCandidates {
                 .with(/* more= */ List.of(), bans);
     }
 
-    /// Whether a stopped resource takes capacity on its assigned node, although the plan has no start for it.
+    /// Whether a resource that is down, or is stopped, takes capacity on its assigned node, although the plan has no start for it.
     private static boolean hasUnusedRoom(Primitive resource, ImpactAnalysis analysis) {
         return !resource.utilization().isEmpty()
-                && !analysis.situation().of(resource).isActive()
+                && (!analysis.situation().of(resource).isActive() || analysis.interrupts(resource))
                 && analysis.assignment().node(resource).isPresent()
                 && analysis.chosen(resource).stream().noneMatch(it -> it.is(Task.START));
     }

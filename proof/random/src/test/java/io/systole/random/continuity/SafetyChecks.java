@@ -143,15 +143,21 @@ final class SafetyChecks {
                 if (!goneFrom(resident, node).isEmpty())
                     end -= amount(resident.utilization(), kind);
             for (Arrival arrival : arrivals) end += amount(arrival.resource().utilization(), kind);
-            int recovered =
+            var restarted =
                     residents.stream()
                             .filter(it ->
-                                    facts.of(it).failed() && changes.includes(it, Task.START, node))
+                                    changes.includes(it, Task.START, node)
+                                            && !goneFrom(it, node).isEmpty())
+                            .toList();
+            int back = restarted.stream().mapToInt(it -> amount(it.utilization(), kind)).sum();
+            int recovered =
+                    restarted.stream()
+                            .filter(it -> facts.of(it).failed())
                             .mapToInt(it -> amount(it.utilization(), kind))
                             .sum();
             boolean gains =
                     arrivals.stream().anyMatch(it -> amount(it.resource().utilization(), kind) > 0);
-            endsBadly |= end + recovered > Math.max(capacity, gains ? 0 : now - recovered);
+            endsBadly |= end + back > Math.max(capacity, gains ? 0 : now - recovered);
             for (Arrival last : arrivals) {
                 if (amount(last.resource().utilization(), kind) == 0) continue;
                 int load = now;
