@@ -36,8 +36,8 @@ public final class PlanCost {
         FOLLOWS_BOOT,
         SERVICE_RESTARTS,
         SERVICE_RESTARTS_WITHOUT_CONSENT,
-        SERVICE_STAYS_DOWN,
         INSTANCE_STOPS,
+        SERVICE_STAYS_DOWN,
         VM_STAYS_DOWN,
         SERVICE_STOPS,
         VM_RESTARTS,
@@ -54,7 +54,7 @@ public final class PlanCost {
         /// Returns the priority for comparisons. The restart of a service, or after a boot, counts less than any other
         /// loss, whatever the `priority`.
         private int priority() {
-            return harm.compareTo(Harm.SERVICE_STAYS_DOWN) < 0
+            return harm.compareTo(Harm.INSTANCE_STOPS) < 0
                     ? Integer.MIN_VALUE
                     : resource.top().priority();
         }
