@@ -10,6 +10,7 @@ import io.systole.cib.status.RecordedMigration;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.control.edit.CibValues;
 import io.systole.control.view.Snapshot;
+import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.StepNumber;
 import io.systole.model.Task;
@@ -171,19 +172,20 @@ final class BlockedWork {
                 .filter(RecordedMigration::hasFailed)
                 .anyMatch(it ->
                         !it.isDeparture()
-                                || isStoppedSince(it)
+                                || isGoneSince(it)
                                 || it.foundNothingToMigrate()
                                 || (reports.get(it.transitionKey())
                                                 instanceof MigrationReport.Failed failed
                                         && failed.isGuestGone()));
     }
 
-    private boolean isStoppedSince(RecordedMigration departure) {
+    private boolean isGoneSince(RecordedMigration departure) {
         return OperationHistories.of(latest.document())
                 .entries(departure.host(), departure.resource())
                 .stream()
-                .anyMatch(it ->
-                        it.task().equals(Task.STOP) && it.callId() > departure.entry().callId());
+                .filter(it -> it.callId() > departure.entry().callId())
+                .anyMatch(
+                        it -> it.task().equals(Task.STOP) || it.exitCode() == ExitCode.NOT_RUNNING);
     }
 
     /// Without fencing, a host that was lost earlier keeps its pending migration, which is then long past.
