@@ -203,9 +203,19 @@ public final class ImpactAnalysis {
     /// Whether the resource loses its place to another, or is stopped because a dependency does.
     public boolean isDisplaced(Primitive resource) {
         return interruptions.stream()
-                .anyMatch(it ->
-                        it.resource() == resource
-                                && it.cause().kind() == InterruptionCause.DISPLACED);
+                .anyMatch(it -> it.resource() == resource && isDisplacement(it.cause()));
+    }
+
+    /// A resource without a place has lost it to another if its own scores would let it stay.
+    private boolean isDisplacement(Interruption.Cause cause) {
+        if (cause.kind() != InterruptionCause.NO_PLACE)
+            return cause.kind() == InterruptionCause.DISPLACED;
+        return situation()
+                .currentNode(cause.root())
+                .filter(it ->
+                        assignment().of(it).isUsable()
+                                && !assignment().initialScores(cause.root()).of(it).isNegative())
+                .isPresent();
     }
 
     /// Whether a change of the resource's definition calls for a restart or a stop.
