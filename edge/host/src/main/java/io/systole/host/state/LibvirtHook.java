@@ -46,6 +46,9 @@ public final class LibvirtHook {
     /// The marker file that keeps the hook for [#RESERVATION].
     private final Path reserved;
 
+    /// The marker file that shows that a VM has needed the hook on this installation. No backup has it.
+    private final Path needed;
+
     /// The file with libvirt's refusal of the hook. It outlasts a reboot.
     private final Path refusal;
 
@@ -66,6 +69,7 @@ public final class LibvirtHook {
         this.trial = new HookTrial(programs, root);
         this.passed = directories.untilReboot("hook-passed");
         this.reserved = directories.untilReboot("hook-reserved");
+        this.needed = directories.lasting("hook-needed");
         this.refusal = directories.lasting("hook-refused");
     }
 
@@ -106,6 +110,7 @@ public final class LibvirtHook {
                 "hook",
                 () -> {
                     HelperDirectories.write(reserved, "");
+                    HelperDirectories.write(needed, "");
                     if (!isCurrent() || !isRecent(passed, TRIAL_LIFETIME)) placeAndTry();
                     return hook;
                 });
@@ -121,6 +126,7 @@ public final class LibvirtHook {
     public void require() throws IOException {
         // A VM needs the hook now, so the reservation has served its purpose.
         Files.deleteIfExists(reserved);
+        if (!FileErrors.exists(needed)) HelperDirectories.write(needed, "");
         boolean isInstalled = isInstalled();
         if (isInstalled && isCurrent() && isRecent(passed, TRIAL_LIFETIME)) {
             helperFailure = Optional.empty(); // another process may have repeated the trial
@@ -142,9 +148,10 @@ public final class LibvirtHook {
         }
     }
 
-    /// Removes the hook, which no VM needs.
+    /// Removes the hook, which no VM needs any longer. One from a backup stays: a rebuilt cluster has no VMs until its
+    /// configuration is restored, and then starts them at once.
     public synchronized void withdraw() throws IOException {
-        if (!FileErrors.exists(hook, NOFOLLOW_LINKS)) return;
+        if (!FileErrors.exists(hook, NOFOLLOW_LINKS) || !FileErrors.exists(needed)) return;
         directories.exclusively(
                 "hook",
                 () -> {

@@ -411,6 +411,7 @@ class HelperServiceTest {
     void theHookStaysForEachVmThatMayHaveAStateCopy() throws Exception {
         Path hook = host.file("etc/libvirt/hooks/qemu.d/systole", "");
         assertTrue(hook.toFile().setExecutable(true));
+        host.file("var/lib/systole-helper/hook-needed", "");
         Files.delete(config);
         configure("VirtualDomain", "hypervisor", "qemu+tcp://localhost/system");
         ask("check 0 web");

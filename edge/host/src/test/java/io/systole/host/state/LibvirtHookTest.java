@@ -97,6 +97,19 @@ class LibvirtHookTest {
         assertFalse(Files.exists(file));
     }
 
+    /// A rebuilt cluster is empty until its configuration is restored, which starts the VMs at once.
+    @Test
+    void aHookFromABackupStaysUntilAVmHasNeededIt() throws IOException {
+        Files.createDirectories(file.resolveSibling(""));
+        Files.copy(script, file);
+        hook().upgrade();
+        hook().withdraw();
+        assertTrue(Files.exists(file));
+        hook().require();
+        hook().withdraw();
+        assertFalse(Files.exists(file));
+    }
+
     @Test
     void aForbiddenHookGoesAtOnceAndOnlyAnOperatorTriesItAgain() throws IOException {
         isForbidden = true;
