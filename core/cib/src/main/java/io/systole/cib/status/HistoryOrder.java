@@ -117,6 +117,15 @@ public final class HistoryOrder {
         return byTime(a, b);
     }
 
+    /// Whether an operation has begun while one on another node was still running. That takes a change of the DC, because a
+    /// controller awaits its own operations before it begins the next transition.
+    public static boolean beginsBeforeEnd(HistoryEntry later, HistoryEntry earlier) {
+        return later.lastChange() < earlier.end()
+                && !keyOf(later)
+                        .map(TransitionKey::uuid)
+                        .equals(keyOf(earlier).map(TransitionKey::uuid));
+    }
+
     private static boolean isSame(Optional<String> a, Optional<String> b) {
         if (a.isEmpty() || b.isEmpty()) return a.isEmpty() && b.isEmpty();
         return a.get().equalsIgnoreCase(b.get());

@@ -163,7 +163,16 @@ final class NodeReport {
                             !entry.interval().isRecurring() || meaning(entry) == ProbeAnswer.RUNS;
                     default -> false;
                 };
-        return answers && entry.isCompleted() && isLater(entry);
+        return answers && entry.isCompleted() && isLater(entry) && !isPremature(entry);
+    }
+
+    /// Whether the entry is a probe of the target from before the migration has failed.
+    private boolean isPremature(HistoryEntry entry) {
+        return entry.isProbe()
+                && ownEntry.isEmpty()
+                && attempt.isDeparture()
+                && attempt.hasFailed()
+                && HistoryOrder.beginsBeforeEnd(entry, attempt.entry());
     }
 
     /// Returns what the result of a probe, monitor or stop says about whether the resource runs on its node.
