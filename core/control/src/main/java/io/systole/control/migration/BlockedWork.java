@@ -165,24 +165,22 @@ final class BlockedWork {
     private boolean isProbablyDead(String vm) {
         if (isReportedAbsent(vm)) return true;
         var reports = MigrationReport.all(latest.document());
-        List<RecordedMigration> migrations =
-                OperationHistories.of(latest.document()).migrations(vm);
+        var histories = OperationHistories.of(forecast.document());
+        List<RecordedMigration> migrations = histories.migrations(vm);
         if (migrations.stream().anyMatch(this::hasLostItsSource)) return true;
         return migrations.stream()
                 .filter(RecordedMigration::hasFailed)
                 .anyMatch(it ->
                         !it.isDeparture()
-                                || isGoneSince(it)
+                                || isGoneSince(it, histories)
                                 || it.foundNothingToMigrate()
                                 || (reports.get(it.transitionKey())
                                                 instanceof MigrationReport.Failed failed
                                         && failed.isGuestGone()));
     }
 
-    private boolean isGoneSince(RecordedMigration departure) {
-        return OperationHistories.of(latest.document())
-                .entries(departure.host(), departure.resource())
-                .stream()
+    private static boolean isGoneSince(RecordedMigration departure, OperationHistories histories) {
+        return histories.entries(departure.host(), departure.resource()).stream()
                 .filter(it -> it.callId() > departure.entry().callId())
                 .anyMatch(
                         it -> it.task().equals(Task.STOP) || it.exitCode() == ExitCode.NOT_RUNNING);
