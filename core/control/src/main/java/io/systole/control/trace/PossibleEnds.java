@@ -22,9 +22,10 @@ final class PossibleEnds {
         ends.add(new End(cause, host, at, wasLikely));
     }
 
-    /// Notes that the resource was not on this host.
+    /// Notes that the resource was not on this host when that left the cluster.
     void ruleOut(NodeName host) {
-        ends.removeIf(it -> it.host().equals(host) && !it.wasLikely());
+        ends.removeIf(
+                it -> it.host().equals(host) && !it.wasLikely() && it.cause() != Cause.STOPPED);
     }
 
     void clear() {
@@ -33,7 +34,10 @@ final class PossibleEnds {
     }
 
     void doubtCrash(NodeName host) {
-        if (isLikely(Cause.CRASHED)) doubted = Optional.of(host);
+        if (ends.stream()
+                .anyMatch(it ->
+                        it.cause() == Cause.CRASHED && it.wasLikely() && it.host().equals(host)))
+            doubted = Optional.of(host);
     }
 
     void trustCrash() {

@@ -167,7 +167,8 @@ public final class ResourceTrace {
                 else if (operation.isPending()) return Optional.empty();
                 else if (!operation.saysStopped()) {
                     if (operation.isRecurring() && !operation.saysAbsent()) ends.doubtCrash(host);
-                } else if (!mayMiss && !withoutDefinition.contains(host)) missed(operation);
+                } else if (ends.isDoubtedOn(host)
+                        || (!mayMiss && !withoutDefinition.contains(host))) missed(operation);
                 return inferArrival(operation);
             }
             default -> {}

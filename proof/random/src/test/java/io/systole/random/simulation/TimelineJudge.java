@@ -18,6 +18,7 @@ import io.systole.simulated.AgentCall;
 import io.systole.simulated.ResourceCounters;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,12 +38,15 @@ final class TimelineJudge {
         STOP,
         CRASH,
         /// The cluster has had no report of a crash, or may have had a false one. A crash may appear as the stop that follows, or not yet.
-        UNNOTICED
+        UNNOTICED,
+        /// A start has failed, but its result was lost. The stop that follows may appear as the end of a guest.
+        APPARENT
     }
 
     /// @param isInDoubt whether no result had shown where the guest was, after a migration or a start
     private record Outage(End end, boolean isInDoubt) {
         boolean fits(Downtime.Cause shown) {
+            if (end == End.APPARENT) return shown == Downtime.Cause.UNKNOWN;
             return switch (shown) {
                 case STOPPED -> end != End.CRASH;
                 case CRASHED, LOST -> end != End.STOP;
@@ -68,11 +72,14 @@ final class TimelineJudge {
     private final Map<String, NodeName> lastHosts = new HashMap<>();
     private final Map<String, List<Outage>> outages = new HashMap<>();
 
-    /// When the last start of each VM was called, in epoch seconds.
-    private final Map<String, Long> lastStarts = new HashMap<>();
+    /// Until when "not running" is no notice of a crash, in epoch seconds: the VM was started later, or has run all the same.
+    private final Map<String, Long> deniedUntil = new HashMap<>();
 
     /// The attempts after which no result has shown where the guest is.
     private final Map<String, Attempt> inDoubt = new HashMap<>();
+
+    /// When the stops of running guests were called.
+    private final Map<String, Instant> stops = new HashMap<>();
 
     /// They have crashed, and the cluster has not stopped them since.
     private final Set<String> awaitingNotice = new HashSet<>();
@@ -99,7 +106,7 @@ final class TimelineJudge {
                 boolean hasCrashed = now.crashes() > before.crashes();
                 End end = hasCrashed || health.alarms.containsKey(vm) ? End.UNNOTICED : End.STOP;
                 outages(vm).add(new Outage(end, inDoubt.remove(vm) != null));
-                if (hasCrashed && !usesPostCopy(vm)) awaitingNotice.add(vm);
+                if (!wasBeingStopped(vm) && hasCrashed && !usesPostCopy(vm)) awaitingNotice.add(vm);
             }
             NodeName last = lastHosts.get(vm);
             if (last == null || !cluster.running().hosts(vm).isEmpty()) awaitingNotice.remove(vm);
@@ -112,15 +119,39 @@ final class TimelineJudge {
                 else if (latest(vm, last).anyMatch(it -> it.task().equals(Task.STOP)))
                     awaitingNotice.remove(vm);
             }
-            cluster.running().host(vm).ifPresent(host -> lastHosts.put(vm, host));
+            cluster.running().host(vm).ifPresent(host -> noteRunning(vm, host));
         }
         inDoubt.entrySet().removeIf(it -> isLocated(it.getKey(), it.getValue()));
     }
 
+    private void noteStop(String vm, NodeName host) {
+        if (cluster.running().runs(vm, host)) stops.put(vm, cluster.now());
+        else if (health.failedStarts.contains(vm)
+                && cluster.running().hosts(vm).isEmpty()
+                && inDoubt.containsKey(vm)
+                && inDoubt.get(vm).second() <= health.lastControllerLoss.getEpochSecond())
+            outages(vm).add(new Outage(End.APPARENT, true));
+    }
+
+    /// A stop has cancelled its monitors, and the result of that stop is lost.
+    private boolean wasBeingStopped(String vm) {
+        Instant stop = stops.remove(vm);
+        return stop != null && !health.lastControllerLoss.isBefore(stop);
+    }
+
+    private void noteRunning(String vm, NodeName host) {
+        lastHosts.put(vm, host);
+
+        latest(vm, host)
+                .filter(it -> it.exitCode() == ExitCode.NOT_RUNNING)
+                .forEach(it -> deniedUntil.merge(vm, it.lastChange(), Math::max));
+    }
+
     void called(AgentCall call, NodeName host) {
         String vm = call.resource();
+        if (call.is(Task.STOP)) noteStop(vm, host);
         if (!call.is(Task.MIGRATE_TO) && !call.is(Task.START)) return;
-        if (call.is(Task.START)) lastStarts.put(vm, cluster.now().getEpochSecond());
+        if (call.is(Task.START)) deniedUntil.put(vm, cluster.now().getEpochSecond());
         // The cluster acts before it has learnt of the crash, which the results then obscure.
         if (awaitingNotice.contains(vm) && outages(vm).getLast().end() == End.UNNOTICED)
             outages(vm).set(outages(vm).size() - 1, new Outage(End.UNNOTICED, true));
@@ -177,12 +208,12 @@ final class TimelineJudge {
         if (!cluster.host(host).isUp())
             return !health.hasUnmanaged && !CibValues.isOnline(cluster.document(), host);
         // A pending stop replaces the entry of the start, but not that of an earlier failure.
-        long started = lastStarts.getOrDefault(vm, 0L);
+        long outdated = deniedUntil.getOrDefault(vm, 0L);
         return latest(vm, host)
                 .anyMatch(it ->
                         it.task().equals(Task.MONITOR)
                                 && it.exitCode() == ExitCode.NOT_RUNNING
-                                && it.lastChange() > started
+                                && it.lastChange() > outdated
                                 && !(it.note() instanceof StepNumber.Note.ChangeCheck));
     }
 
@@ -211,6 +242,8 @@ final class TimelineJudge {
 
     private static boolean fits(List<Downtime.Cause> shown, List<Outage> real) {
         if (real.isEmpty()) return shown.isEmpty();
+        if (real.getFirst().end() == End.APPARENT && fits(shown, real.subList(1, real.size())))
+            return true;
         if (shown.isEmpty()) return real.size() == 1 && real.getFirst().end() == End.UNNOTICED;
         return real.getFirst().fits(shown.getFirst())
                 && fits(shown.subList(1, shown.size()), real.subList(1, real.size()));
@@ -227,7 +260,10 @@ final class TimelineJudge {
                             .toList();
             List<Outage> real = outages(vm);
             boolean mayLackLast =
-                    !real.isEmpty() && real.getLast().end() == End.CRASH && isUndecided(vm);
+                    !real.isEmpty()
+                            && ((real.getLast().end() == End.CRASH && isUndecided(vm))
+                                    || (cluster.running().hosts(vm).isEmpty()
+                                            && isCopyTakenFor(vm)));
             if (!fits(shown, real)
                     && !(mayLackLast && fits(shown, real.subList(0, real.size() - 1))))
                 broken.accept(
