@@ -92,7 +92,12 @@ final class SafetyChecks {
 
     private void meets(Primitive newcomer, Primitive resident, Colocation rule) {
         for (Node node : facts.of(resident).active()) {
-            if (facts.of(newcomer).active().contains(node)) continue;
+            if (facts.of(newcomer).active().contains(node)) {
+                endsBadly |=
+                        goneFrom(resident, node).isEmpty()
+                                && changes.includes(newcomer, Task.START, node);
+                continue;
+            }
             if (goneFrom(resident, node).isEmpty()) {
                 // It stays there: the placement decided so.
                 endsBadly |= !arrivals(newcomer, node).isEmpty();
