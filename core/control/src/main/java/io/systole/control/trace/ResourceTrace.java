@@ -128,7 +128,9 @@ public final class ResourceTrace {
 
     /// An unmanaged resource may keep running on a host that has left. But no probe will show whether a migration has arrived.
     void leave(NodeName host, Instant at) {
-        if (presenceOn(host).isUnconfirmed()) end(host, Cause.UNKNOWN, at);
+        if (!presenceOn(host).isUnconfirmed()) return;
+        if (migrations.source() == Source.STAYED) ruleOut(host);
+        else end(host, Cause.UNKNOWN, at);
     }
 
     /// Processes the current report of a hypervisor, which can distinguish the guest from a paused copy.

@@ -61,7 +61,11 @@ final class TimelineJudge {
     }
 
     /// A start, or a migration away from this host.
-    private record Attempt(NodeName host, long second) {}
+    private record Attempt(NodeName host, Instant at) {
+        long second() {
+            return at.getEpochSecond();
+        }
+    }
 
     private final SimulatedCluster cluster;
     private final Layout layout;
@@ -129,8 +133,10 @@ final class TimelineJudge {
         else if (health.failedStarts.contains(vm)
                 && cluster.running().hosts(vm).isEmpty()
                 && inDoubt.containsKey(vm)
-                && inDoubt.get(vm).second() <= health.lastControllerLoss.getEpochSecond())
+                && !health.lastControllerLoss.isBefore(inDoubt.get(vm).at())) {
+            awaitingNotice.remove(vm);
             outages(vm).add(new Outage(End.APPARENT, true));
+        }
     }
 
     /// A stop has cancelled its monitors, and the result of that stop is lost.
@@ -157,7 +163,7 @@ final class TimelineJudge {
             outages(vm).set(outages(vm).size() - 1, new Outage(End.UNNOTICED, true));
         if (layout.machines().contains(vm)
                 && (call.is(Task.START) || cluster.running().runs(vm, host)))
-            inDoubt.put(vm, new Attempt(host, cluster.now().getEpochSecond()));
+            inDoubt.put(vm, new Attempt(host, cluster.now()));
     }
 
     /// Its host has reported a success since the attempt began. A probe on a target does not count, because it finds a paused
@@ -193,13 +199,18 @@ final class TimelineJudge {
                 && isNoticed(vm, host);
     }
 
-    /// Its last answer on some host is an error, so the cluster has not found out that it is gone.
+    /// Its last answer on some host is an error, or from a target without the definition. So the cluster has not found out that it is gone.
     private boolean isUndecided(String vm) {
         return cluster.running().hosts(vm).isEmpty()
                 && cluster.hosts().stream()
                         .filter(SimulatedHost::isUp)
                         .flatMap(it -> latest(vm, it.name()))
-                        .anyMatch(it -> it.hasFailed() && it.exitCode() != ExitCode.NOT_RUNNING);
+                        .anyMatch(it ->
+                                it.exitCode() == ExitCode.NOT_RUNNING
+                                        ? health.hidden.contains(vm)
+                                                && it.note()
+                                                        instanceof StepNumber.Note.MigrationFailures
+                                        : it.hasFailed());
     }
 
     /// Its host is lost, or a monitor there has reported that it does not run.
