@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /// A dependency that restarts its dependant when it *boots*: when it comes up after having been down. It is one resource, or a
-/// set with `require-all=false`, and is up while a minimum of its members is. A clone is up while any instance runs.
+/// set with `require-all=false`, and is up while a minimum of its members is. A clone is up while any instance runs, in a cloned
+/// group one of each member.
 public record BootDependency(List<Resource> members, int minimum) {
 
     public List<Primitive> primitives() {
@@ -19,11 +20,15 @@ public record BootDependency(List<Resource> members, int minimum) {
     /// Whether the dependency is up if these primitives are.
     public boolean isUpWith(Predicate<Primitive> isUp) {
         int up = 0;
-        for (Resource member : members) {
-            var parts = member.primitives().stream();
-            if (member instanceof Clone ? parts.anyMatch(isUp) : parts.allMatch(isUp)) up++;
-        }
+        for (Resource member : members) if (isUpWith(member, isUp)) up++;
         return up >= minimum;
+    }
+
+    private static boolean isUpWith(Resource member, Predicate<Primitive> isUp) {
+        var parts = member.primitives();
+        if (!(member instanceof Clone)) return parts.stream().allMatch(isUp);
+        var up = parts.stream().filter(isUp).map(Primitive::baseId).toList();
+        return !up.isEmpty() && parts.stream().map(Primitive::baseId).allMatch(up::contains);
     }
 
     /// Whether probes must yet show that a primitive runs, although it counts as active.
