@@ -61,9 +61,20 @@ final class DrainStops {
                             .filter(it -> it.node() != node)
                             .flatMap(it -> it.entries().stream())
                             .anyMatch(it -> it.lastChange() >= since && showsRunning(it));
-            if (!hasLeft) return Optional.of(node);
+            if (!hasLeft && !hasRejoined(node, since, primitive, situation))
+                return Optional.of(node);
         }
         return Optional.empty();
+    }
+
+    /// Whether the node has only been probed since that second, and not only for this resource, as after its clean-up.
+    private static boolean hasRejoined(
+            Node node, long since, Primitive primitive, Situation situation) {
+        var own = situation.histories().stream().filter(it -> it.node() == node).toList();
+        return own.stream().anyMatch(it -> it.resource() != primitive)
+                && own.stream()
+                        .flatMap(it -> it.entries().stream())
+                        .allMatch(it -> it.isProbe() && it.lastChange() > since);
     }
 
     private static boolean showsRunning(HistoryEntry entry) {
