@@ -13,6 +13,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Requires;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.NodeOrder;
@@ -181,6 +182,15 @@ final class AssignmentBuilder implements PromotionBuilder {
     @Override
     public boolean isHeld(Resource resource) {
         return initialScores.holds().affects(resource);
+    }
+
+    /// Whether a resource of a higher priority is directed to the node, so that this one may have to give way.
+    boolean isOutrankedOn(Node node, Primitive resource) {
+        return initialScores.holds().all().stream()
+                .anyMatch(it ->
+                        it instanceof DirectedMove
+                                && it.node() == node
+                                && it.resource().top().priority() > resource.top().priority());
     }
 
     /// Whether the resource, or a part of it, has a hold. Unlike a directed move, a hold fixes the role as well as the

@@ -207,7 +207,8 @@ final class PrimitiveAssigner {
                 && builder.nextRole(primitive) != Role.STOPPED
                 && activity.migrations().avoided().stream()
                         .anyMatch(it -> builder.isUsable(it.target()))
-                && builder.of(activity.active().getFirst()).isClean();
+                && builder.of(activity.active().getFirst()).isClean()
+                && !builder.isOutrankedOn(activity.active().getFirst(), primitive);
     }
 
     private CapacityFilter checkCapacity(Primitive primitive) {

@@ -27,13 +27,21 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
         boolean isAssignedToLeavingNode =
                 review.situation().of(from).shuttingDown()
                         && review.assignment().node(resource).filter(from::equals).isPresent();
-        if (!isAssignedToLeavingNode || !review.running().canBeHeld(resource))
-            return Optional.empty();
+        if (!(isAssignedToLeavingNode || mayMigrateAfterBackoff(interruption))
+                || !review.running().canBeHeld(resource)) return Optional.empty();
         return strength(interruption)
                 .flatMap(strength ->
                         reasonToWait(review.situation().of(resource))
                                 .map(reason -> review.running().hold(resource, strength, reason)))
                 .map(PlanRestrictions::by);
+    }
+
+    /// Whether a VM would be restarted on another node, while a target to which it could migrate is avoided for a while.
+    private boolean mayMigrateAfterBackoff(Interruption interruption) {
+        return interruption.cause().kind() == InterruptionCause.RELOCATED
+                && review.situation().of(interruption.from()).shuttingDown()
+                && review.situation().of(interruption.resource()).migrations().avoided().stream()
+                        .anyMatch(it -> review.assignment().of(it.target()).isUsable());
     }
 
     /// Whether a VM has no node while resources are held for another VM, whose migration is about to be settled. They may be

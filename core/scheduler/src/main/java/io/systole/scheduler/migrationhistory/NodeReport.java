@@ -90,7 +90,7 @@ final class NodeReport {
     }
 
     /// Whether a monitor or a probe that expected the resource has answered on the node since. No such operation runs for a
-    /// leftover domain. After a kept change, all probes of a VM in doubt expect it.
+    /// leftover domain. After a kept change, the probes that follow a failed migration expect it everywhere.
     boolean wasExpectedSince() {
         return entries.stream()
                 .filter(it ->
@@ -99,7 +99,8 @@ final class NodeReport {
                                 || ArrivalMonitor.isResult(it)
                                 || (it.isProbe()
                                         && it.expectedExitCode() == ExitCode.OK
-                                        && !it.isAfterKeptChange()))
+                                        && !(it.isAfterKeptChange()
+                                                && it.note() instanceof Note.MigrationFailures)))
                 .anyMatch(this::isAnswer);
     }
 

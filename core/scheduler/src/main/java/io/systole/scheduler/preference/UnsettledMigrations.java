@@ -51,6 +51,10 @@ final class UnsettledMigrations {
     /// Bans the resource from the targets whose backoff lasts, except from a node on which it is active.
     private static void banFailedTargets(
             Primitive primitive, ResourceActivity activity, ScoreTableBuilder builder) {
+        // A failed resource that has to leave needs a start, not a migration.
+        if (activity.failed()
+                && activity.active().stream()
+                        .noneMatch(it -> builder.situation().of(it).isUsable())) return;
         for (AvoidedTarget avoidance : activity.migrations().avoided()) {
             if (activity.active().contains(avoidance.target())) continue;
             String why = "migrating it there failed; avoided until " + avoidance.until();

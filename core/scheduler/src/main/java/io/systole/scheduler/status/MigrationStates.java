@@ -112,6 +112,12 @@ final class MigrationStates {
                 resource.isMigratable() && !activity.active.isEmpty()
                         ? backoff.of(resource, activity.name())
                         : List.of();
+        // The resource has reached its own host since, so the failures on the way there are past.
+        if (inDoubt.isEmpty() && activity.active.size() == 1)
+            failedTargets =
+                    failedTargets.stream()
+                            .filter(it -> !activity.active.contains(it.target()))
+                            .toList();
         var maybeCopying = possiblyCopying(resource).filter(_ -> inDoubt.isEmpty());
         if (maybeCopying.isPresent()) {
             // The target of the hidden migration is unknown. So no leftover is stopped, because
