@@ -17,6 +17,7 @@ import io.systole.scheduler.recovery.AwaitedJobs;
 import io.systole.scheduler.recovery.PostponedMigrations;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -127,14 +128,21 @@ final class ReplanningLoop {
         return tryAlternative(best, room::withUnusedRoomFreed);
     }
 
-    /// Finds room for one resource after another, for as long as that lowers the cost.
+    /// Finds room for one resource after another, the greatest loss first.
     private Result withOthersDisplaced(Result bestSoFar, RoomCandidates room) {
         Result best = bestSoFar;
-        for (int i = 0; i < MAX_DISPLACEMENTS; i++) {
-            List<Primitive> losses = best.plan().cost().avoidableLosses();
-            Result next = tryAlternative(best, it -> room.withOthersDisplaced(it, losses));
-            if (next.equals(best)) break;
-            best = next;
+        var tried = new HashSet<Primitive>();
+        for (int planned = 0; planned < MAX_DISPLACEMENTS; ) {
+            Optional<Primitive> next =
+                    best.plan().cost().avoidableLosses().stream()
+                            .filter(it -> !tried.contains(it))
+                            .findFirst();
+            if (next.isEmpty()) break;
+            tried.add(next.get());
+            Holds holds = room.withOthersDisplaced(best.plan().analysis(), next.get());
+            if (holds.equals(best.plan().holds())) continue;
+            best = best.orCheaper(planCandidate(holds));
+            planned++;
         }
         return best;
     }

@@ -1,6 +1,7 @@
 package io.systole.scheduler.candidate;
 
 import io.systole.model.Role;
+import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -16,7 +17,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A way to find room for a resource that is down, or whose host shuts down: others give up their room on one node. These are
-/// resources of a lower priority, and clone instances that nothing there uses. The cost of the resulting plan decides whether that is done.
+/// resources of a lower priority, clone instances that nothing there uses, and newcomers that can do without the room.
+/// The cost of the resulting plan decides whether that is done.
 ///
 /// @param others those that give way, the least important first
 record Displacement(Primitive resource, Node node, List<Primitive> others) {
@@ -30,8 +32,10 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
         boolean canStay =
                 running.isHealthy(resource)
                         && !review.situation().of(running.node(resource)).shuttingDown();
-        if (canStay || !resource.isUnique() || review.assignment().node(resource).isPresent())
-            return Optional.empty();
+        if (canStay
+                || resource.utilization().isEmpty()
+                || !resource.isUnique()
+                || review.assignment().node(resource).isPresent()) return Optional.empty();
         var nodes = new AvailableNodes(review);
         return review.situation().inventory().nodes().stream()
                 .filter(node -> nodes.lacksOnlyRoom(resource, node))
@@ -49,7 +53,7 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
         for (Resource any : review.situation().inventory().all())
             if (any instanceof Primitive it
                     && review.assignment().node(it).equals(Optional.of(node))) {
-                if (mayGiveWay(it, resource, review) && (it.isUnique() || isIdle(it, node, review)))
+                if (mayGiveWay(it, resource, review) && isLessUrgent(it, resource, node, review))
                     others.add(it);
                 else room = room.minus(Utilization.neededBy(it));
             }
@@ -70,11 +74,20 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
 
     private static boolean mayGiveWay(Primitive other, Primitive resource, PlanReview review) {
         var activity = review.situation().of(other);
-        return (!other.isUnique() || other.top().priority() < resource.top().priority())
-                && activity.managed()
+        return activity.managed()
                 && !activity.blocked()
                 && activity.requiredNode().isEmpty()
                 && review.needs().of(resource).stream().noneMatch(it -> it.includes(other));
+    }
+
+    private static boolean isLessUrgent(
+            Primitive other, Primitive resource, Node node, PlanReview review) {
+        if (!other.isUnique()) return isIdle(other, node, review);
+        if (other.top().priority() < resource.top().priority()) return true;
+        if (!review.running().isHealthy(other))
+            return review.analysis().chosen(other).stream().noneMatch(it -> it.is(Task.START));
+        Node home = review.running().node(other);
+        return home != node && !review.situation().of(home).shuttingDown();
     }
 
     private static boolean isIdle(Primitive instance, Node node, PlanReview review) {

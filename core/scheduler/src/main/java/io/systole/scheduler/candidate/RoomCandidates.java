@@ -73,13 +73,10 @@ public final class RoomCandidates {
                 && nodes.hasExcludedResource(it.resource(), it.from());
     }
 
-    /// Returns the present holds, changed by the [Displacement] for the greatest of these losses that has one.
-    public Holds withOthersDisplaced(ImpactAnalysis analysis, List<Primitive> losses) {
+    /// Returns the present holds, changed by the [Displacement] for this resource if there is one.
+    public Holds withOthersDisplaced(ImpactAnalysis analysis, Primitive resource) {
         var review = planner.review(analysis);
-        return losses.stream()
-                .filter(it -> !it.utilization().isEmpty())
-                .flatMap(it -> Displacement.of(it, review).stream())
-                .findFirst()
+        return Displacement.of(resource, review)
                 .map(it -> it.addedTo(review))
                 .orElse(review.holds());
     }

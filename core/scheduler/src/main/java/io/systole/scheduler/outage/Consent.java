@@ -27,7 +27,7 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
         if (isByShutdown(resource, cause)) return Justification.CONSENTED;
         // A dependency can't start, but the resource could stay as it is. No setting allows that.
         if (cause.kind().canKeepRunningWithoutDependency()) return Justification.UNASKED;
-        if (hasNowhereToGo(resource, cause)) return Justification.UNASKED;
+        if (hasNowhereToGo(resource)) return Justification.UNASKED;
         boolean consented =
                 cause.isOwn()
                         ? mayBeStopped(resource) && !staysDownWhileDependencyRuns(resource, cause)
@@ -59,10 +59,8 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
 
     /// `on-drain` lets a VM that can migrate restart elsewhere. Only the drain of its own host with `stop` lets it stay down,
     /// which is a cause of its own.
-    private boolean hasNowhereToGo(Primitive resource, Cause cause) {
-        return resource.isMigratable()
-                && cause.kind() == InterruptionCause.NO_PLACE
-                && effects.assignment.node(resource).isEmpty();
+    private boolean hasNowhereToGo(Primitive resource) {
+        return resource.isMigratable() && effects.assignment.node(resource).isEmpty();
     }
 
     /// Whether the resource would be stopped and not moved, while a dependency that can migrate keeps running. The default

@@ -214,7 +214,11 @@ public final class PlanCost {
     ///
     /// @param mayDelayShutdown a shutdown may take longer, too
     public boolean isNoHigherThan(PlanCost other, boolean mayDelayShutdown) {
-        return Arrays.compare(losses, other.losses, Loss.BY_WEIGHT) <= 0
+        int byLosses = Arrays.compare(losses, other.losses, Loss.BY_WEIGHT);
+        // A resource whose start only waits must not lose its node.
+        return (byLosses < 0
+                        || (byLosses == 0
+                                && avoidableLosses().size() <= other.avoidableLosses().size()))
                 && !(mayDelayShutdown ? faults().withoutStranded() : faults())
                         .exceed(other.faults(), /* mayDelayDrain= */ true);
     }

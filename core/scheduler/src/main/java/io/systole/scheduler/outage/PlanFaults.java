@@ -99,6 +99,7 @@ public record PlanFaults(
                 .anyMatch(it ->
                         it instanceof Primitive resource
                                 && !resource.utilization().isEmpty()
+                                && analysis.assignment().isManaged(resource)
                                 && analysis.assignment().node(resource).equals(Optional.of(node))
                                 && (analysis.situation().of(resource).failed()
                                         || !analysis.situation()

@@ -29,12 +29,18 @@ public final class Holds {
     }
 
     /// Returns a copy with more fixed placements and bans. A hold replaces a directed move or a looser hold; otherwise the
-    /// first fixed placement of a resource stays.
+    /// first fixed placement of a resource stays. A new ban ends a directed move to its node, except
+    /// that a resource rather starts beside half a cloned group than stays down, as under Pacemaker.
     public Holds with(Collection<? extends FixedPlacement> more, Collection<Ban> moreBans) {
         var all = new LinkedHashMap<>(fixedPlacements);
         for (FixedPlacement fixed : more) all.merge(fixed.resource(), fixed, Holds::stricter);
         var allBans = new LinkedHashSet<>(bans);
         allBans.addAll(moreBans);
+        for (Ban ban : moreBans)
+            if (all.get(ban.resource()) instanceof DirectedMove move
+                    && move.node() == ban.node()
+                    && !(ban.reason() instanceof BanReason.MemberMissing))
+                all.remove(ban.resource());
         return new Holds(all, allBans);
     }
 

@@ -294,9 +294,10 @@ final class ImpactJudge {
     boolean hasLostPartner(Primitive resource) {
         for (Primitive other : facts.primitives()) {
             if (other == resource) continue;
-            for (var rule : facts.constraints().withThis(other)) {
+            for (var rule : facts.constraints().colocations(other)) {
                 boolean bound =
                         rule.score().equals(Score.INFINITY)
+                                && rule.primary().includes(other)
                                 && (rule.dependent() == resource
                                         || rule.dependent().isAncestorOf(resource));
                 boolean together =

@@ -162,7 +162,7 @@ final class SafetyChecks {
                             .sum();
             boolean gains =
                     arrivals.stream().anyMatch(it -> amount(it.resource().utilization(), kind) > 0);
-            endsBadly |= end + back > Math.max(capacity, gains ? 0 : now - recovered);
+            endsBadly |= end + back > Math.max(capacity, gains || recovered > 0 ? 0 : now);
             for (Arrival last : arrivals) {
                 if (amount(last.resource().utilization(), kind) == 0) continue;
                 int load = now;
