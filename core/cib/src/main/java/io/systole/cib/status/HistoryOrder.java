@@ -98,7 +98,7 @@ public final class HistoryOrder {
     ///
     /// Uses the numbers of the transitions, which don't depend on the hosts' clocks. They are comparable only if the
     /// transition keys have the same UUID, which identifies the controller that has run them. Otherwise, and within one
-    /// transition, the times of the last change decide.
+    /// transition, the times of the last change decide, except between the halves of a migration.
     public static int compareAcrossNodes(HistoryEntry a, HistoryEntry b) {
         var keyOfA = keyOf(a);
         var keyOfB = keyOf(b);
@@ -113,6 +113,10 @@ public final class HistoryOrder {
             long transitionOfB = keyOfB.get().transition();
             if (transitionOfA >= 0 && transitionOfB >= 0 && transitionOfA != transitionOfB)
                 return Long.compare(transitionOfA, transitionOfB);
+            if (transitionOfA == transitionOfB
+                    && a.task().isMigration()
+                    && b.task().isMigration()
+                    && !a.task().equals(b.task())) return a.task().equals(Task.MIGRATE_TO) ? -1 : 1;
         }
         return byTime(a, b);
     }

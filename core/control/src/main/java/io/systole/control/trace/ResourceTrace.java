@@ -124,6 +124,16 @@ public final class ResourceTrace {
         stops.remove(host);
         starts.remove(host);
         end(host, Cause.LOST, at);
+        // What a probe has found during the copy was not the guest yet.
+        if (migrations.isSource(host))
+            presences.replaceAll((target, it) ->
+                    it == Presence.FOUND
+                                    && migrations
+                                            .to(target)
+                                            .filter(PastOperation::isPending)
+                                            .isPresent()
+                            ? Presence.POSSIBLE
+                            : it);
     }
 
     /// An unmanaged resource may keep running on a host that has left. But no probe will show whether a migration has arrived.

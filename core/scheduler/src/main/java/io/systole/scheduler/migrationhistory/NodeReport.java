@@ -22,7 +22,8 @@ final class NodeReport {
     private final String host;
     private final List<HistoryEntry> entries;
 
-    /// This node's own record of the attempt: the attempt's entry or, on the source, the matching `migrate_to`.
+    /// This node's own record of the attempt: the attempt's entry or, on the source, the matching `migrate_to`. A later
+    /// migration on the same route may have replaced that.
     private final Optional<HistoryEntry> ownEntry;
 
     NodeReport(
@@ -38,7 +39,9 @@ final class NodeReport {
                         ? Optional.of(attempt.entry())
                         : attempt.route()
                                 .filter(_ -> attempt.leaves(host))
-                                .flatMap(route -> status.departure(subject.name(), route));
+                                .flatMap(route -> status.departure(subject.name(), route))
+                                .filter(it ->
+                                        HistoryOrder.compareAcrossNodes(it, attempt.entry()) <= 0);
     }
 
     /// Whether another start or migration has begun on the node since, so that the attempt no longer matters.

@@ -278,7 +278,7 @@ public final class UncertainMigrations {
     /// - the migration has failed;
     /// - `migrate_to` is pending on a source that is gone;
     /// - `migrate_to` has succeeded, `migrate_from` has no result, and one end is gone, the target has no history, or the
-    ///   source has reported the resource absent.
+    ///   source has reported the resource absent or failed.
     private boolean isUncertain(RecordedMigration attempt, MigratedResource subject) {
         HistoryEntry entry = attempt.entry();
         if (isUntraceable(attempt) || hasRunAgainSince(attempt, subject)) return false;
@@ -298,7 +298,8 @@ public final class UncertainMigrations {
         return arrivalIsUnknown
                 && (oneEndIsGone
                         || status.isUnknownOn(target, subject.name())
-                        || answer(attempt, source, subject) == ProbeAnswer.ABSENT);
+                        || answer(attempt, source, subject) == ProbeAnswer.ABSENT
+                        || answer(attempt, source, subject) == ProbeAnswer.FAILED);
     }
 
     /// Whether the entry doesn't say which nodes to probe, and the node that recorded it is down.
@@ -455,9 +456,10 @@ public final class UncertainMigrations {
         return attempt.isDenied() ? ArrivalEvidence.DENIED : ArrivalEvidence.UNKNOWN;
     }
 
-    /// Returns where the resource may be apart from the source: the target, or any other node if the target is unknown.
+    /// Returns where the resource may be apart from the source: the target, or any other node if the target is unknown. It is
+    /// also unknown if the guest had left before the attempt, by a migration whose record that attempt has replaced.
     private List<Node> nodesBesideSource(RecordedMigration attempt, MigratedResource subject) {
-        if (attempt.namesBothNodes())
+        if (attempt.namesBothNodes() && !(subject.isSingle() && attempt.foundNothingToMigrate()))
             return inventoryBuilder.node(attempt.target()).stream().toList();
         if (!subject.isSingle()) return List.of();
         return inventoryBuilder.nodes().stream()
