@@ -45,8 +45,8 @@ public final class PostponedMigrations {
     /// block the urgent work itself, so the next two spare the migrations that it waits for. The last postpones only those that it
     /// waits for merely by an ordering.
     public List<List<Hold>> forUrgentWork() {
-        if (urgent.works().isEmpty()) return List.of();
         Optional<UrgentWork> anyWork = urgent.first(/* except= */ Set.of());
+        if (anyWork.isEmpty()) return List.of();
         // Work may never end if it fails in each transition, as a fencing can. A requested move
         // gives way to such work only within MAX_WAIT of the last migration.
         Optional<UrgentWork> workForRequests =

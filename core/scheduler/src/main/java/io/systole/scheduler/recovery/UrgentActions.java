@@ -132,7 +132,17 @@ public final class UrgentActions {
                 .filter(it ->
                         !except.contains(it.getKey()) && !ofSpareInstances.contains(it.getKey()))
                 .map(Map.Entry::getValue)
-                .min(Comparator.comparingInt(it -> it instanceof UrgentWork.Shutdown ? 1 : 0));
+                .min(Comparator.comparingInt(it -> it instanceof UrgentWork.Shutdown ? 1 : 0))
+                .or(this::awaitedReports);
+    }
+
+    /// The wait for the hypervisors' reports continues the search for a VM, although it has no action.
+    private Optional<UrgentWork> awaitedReports() {
+        return situation.inventory().all().stream()
+                .filter(it ->
+                        situation.of(it).migration() instanceof MigrationState.AwaitingReports)
+                .findFirst()
+                .map(it -> new UrgentWork.Probes(it.baseId()));
     }
 
     /// Whether this plan has all the urgent work of another.
