@@ -2,6 +2,7 @@ package io.systole.scheduler.candidate;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -54,22 +55,30 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
             if (any instanceof Primitive it
                     && review.assignment().node(it).equals(Optional.of(node))) {
                 if (mayGiveWay(it, resource, review) && isLessUrgent(it, resource, node, review))
-                    others.add(it);
+                    others.addFirst(it);
                 else room = room.minus(Utilization.neededBy(it));
             }
         Utilization need = Utilization.neededBy(resource);
         if (!room.suffices(need)) return Optional.empty();
-        // Among equals, what runs there already keeps its room before what would only come.
+        // Among equals, what runs there already keeps its room before what would only come, and
+        // the first member of a group before the next.
         others.sort(
                 BY_IMPORTANCE.thenComparing(
                         it -> review.situation().of(it).active().contains(node)));
         for (Primitive other : List.copyOf(others).reversed()) {
             Utilization left = room.minus(Utilization.neededBy(other));
-            if (!left.suffices(need)) continue;
+            if (!left.suffices(need) || followsInGroup(other, others)) continue;
             room = left;
             others.remove(other);
         }
         return Optional.of(new Displacement(resource, node, others)).filter(_ -> !others.isEmpty());
+    }
+
+    private static boolean followsInGroup(Primitive member, List<Primitive> others) {
+        return member.parent().orElse(null) instanceof Group group
+                && group.members().stream()
+                        .takeWhile(it -> it != member)
+                        .anyMatch(others::contains);
     }
 
     private static boolean mayGiveWay(Primitive other, Primitive resource, PlanReview review) {

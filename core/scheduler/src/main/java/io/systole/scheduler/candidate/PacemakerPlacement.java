@@ -83,6 +83,7 @@ public final class PacemakerPlacement {
                         .anyMatch(it ->
                                 nodes.containsKey(it)
                                         && pacemakersNode(it).isEmpty()
+                                        && (isUpNow(it) || isUpNow(resource))
                                         && situation.of(it).active().contains(node));
     }
 

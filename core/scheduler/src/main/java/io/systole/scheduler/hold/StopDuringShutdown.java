@@ -56,11 +56,19 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
                         .anyMatch(it ->
                                 it.reason() instanceof HoldReason.NeededBy need
                                         && need.user() != vm
-                                        && isAboutToBeSettled(review.situation().of(need.user())));
+                                        && isAboutToBeSettled(need.user()));
     }
 
-    private static boolean isAboutToBeSettled(ResourceActivity activity) {
-        return activity.requiredNode().isPresent() && !activity.migration().isLongLasting();
+    /// The wait for a fit host ends with the deadline of a shutdown.
+    private boolean isAboutToBeSettled(Primitive vm) {
+        var activity = review.situation().of(vm);
+        return (activity.requiredNode().isPresent() && !activity.migration().isLongLasting())
+                || review.holds()
+                        .holdOf(vm)
+                        .filter(it ->
+                                it.reason() instanceof HoldReason.NoFitHost
+                                        && review.situation().of(it.node()).shuttingDown())
+                        .isPresent();
     }
 
     /// Returns the strength of the hold. The first hold only keeps the resource on its node. If that was not enough because
