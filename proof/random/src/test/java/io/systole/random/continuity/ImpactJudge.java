@@ -258,6 +258,10 @@ final class ImpactJudge {
                                 .noneMatch(it ->
                                         facts.situation().of(it).role() == Role.PROMOTED
                                                 && !facts.situation().of(it).failed()
+                                                && it.primitives().stream()
+                                                        .noneMatch(part ->
+                                                                isInterrupted(part)
+                                                                        && isUnavoidablyGone(part))
                                                 && facts.situation().of(it).active().stream()
                                                         .anyMatch(node ->
                                                                 node.attribute(
@@ -302,6 +306,9 @@ final class ImpactJudge {
                                         || rule.dependent().isAncestorOf(resource));
                 boolean together =
                         facts.home(other).equals(facts.home(resource))
+                                || facts.home(resource)
+                                        .filter(facts.of(other).active()::contains)
+                                        .isPresent()
                                 || (facts.home(other).isPresent()
                                         && facts.home(other).equals(arrival(resource)));
                 if (bound && together && isUnavoidablyGone(other)) return true;

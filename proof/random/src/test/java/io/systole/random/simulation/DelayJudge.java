@@ -117,12 +117,8 @@ final class DelayJudge {
 
     /// A VM with `on-drain=stop`, and what depends on it, can't be recovered before its host has shut down.
     private void followDrainedHosts() {
-        if (drained.stream().anyMatch(it -> !cluster.host(it).isUp())
-                && cluster.document()
-                        .selfAndDescendants()
-                        .anyMatch(it ->
-                                it.attribute("name", "").equals("on-drain")
-                                        && it.attribute("value", "").equals("stop"))) reset();
+        if (drained.stream().anyMatch(it -> !cluster.host(it).isUp()) && layout.stopsOnDrain())
+            reset();
         drained = health.drained.stream().filter(it -> cluster.host(it).isUp()).toList();
     }
 
@@ -188,7 +184,10 @@ final class DelayJudge {
                 .filter(it ->
                         health.drained.contains(it.getValue())
                                 || health.banned.contains(new Health.Place(vm, it.getValue())))
-                .filter(it -> cluster.running().runs(it.getKey(), it.getValue()))
+                .filter(it ->
+                        cluster.running().runs(it.getKey(), it.getValue())
+                                || (cluster.running().hosts(it.getKey()).isEmpty()
+                                        && !isNoticeablyDown(it.getKey())))
                 .anyMatch(it -> layout.arePartners(vm, it.getKey()));
     }
 

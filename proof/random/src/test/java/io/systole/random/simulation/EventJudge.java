@@ -93,7 +93,7 @@ final class EventJudge {
             case ClusterEvent.Arrived(var resource, var host) ->
                     wasCalled(Task.MIGRATE_FROM, resource, host) && runs(resource, host);
             case ClusterEvent.FoundRunning(var resource, var host) ->
-                    runs(resource, host) || hasDied(resource, host);
+                    runs(resource, host) || health.mayBeFrozen(resource) || hasDied(resource, host);
             case ClusterEvent.Started(var resource, var host) ->
                     wasCalled(Task.START, resource, host) && runs(resource, host);
             case ClusterEvent.Stopped(var resource, var host) ->

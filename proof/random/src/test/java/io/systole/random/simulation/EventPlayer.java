@@ -2,6 +2,8 @@ package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
@@ -164,19 +166,12 @@ record EventPlayer(
             case LOSE_POWER -> {
                 health.disturbed.add(event.host(0));
                 cluster.membership().losePower(event.host(0));
-                health.forgotten.stream().filter(this::hasPausedCopy).forEach(health.frozen::add);
             }
             case SHUT_DOWN -> {
                 if (health.leaving.add(event.host(0))
                         || !CibValues.isShuttingDown(cluster.document(), event.host(0)))
                     health.shutdowns.put(event.host(0), now);
                 cluster.membership().shutDown(event.host(0));
-                // An unmanaged guest dies with its host.
-                if (health.hasUnmanaged)
-                    layout.machines().stream()
-                            .filter(it ->
-                                    cluster.running().runs(it, event.host(0)) && hasPausedCopy(it))
-                            .forEach(health.frozen::add);
             }
             case KILL_CONTROLLER -> killController(cluster.host(event.host(0)));
             case BOOT_ALL ->
@@ -236,11 +231,23 @@ record EventPlayer(
     }
 
     /// Without reports, only the history distinguishes a paused copy from the VM itself.
-    private void forgetHistory(String resource) {
+    void forgetHistory(String resource) {
         if (!hasPausedCopy(resource) || !health.everFailed.contains(resource)) return;
         if (!health.isReported(resource)) health.faulty.add(resource);
         health.forgotten.add(resource);
-        if (cluster.running().hosts(resource).isEmpty()) health.frozen.add(resource);
+    }
+
+    /// Notes the guests that have ended beside a paused copy which the cluster has no record of, or may not stop.
+    void noteFrozen() {
+        for (String vm : layout.machines())
+            if (health.everFailed.contains(vm)
+                    && cluster.running().hosts(vm).isEmpty()
+                    && hasPausedCopy(vm)
+                    && (health.hasUnmanaged
+                            || health.forgotten.contains(vm)
+                            || OperationHistories.of(cluster.document()).migrations(vm).stream()
+                                    .noneMatch(RecordedMigration::hasFailed)))
+                health.frozen.add(vm);
     }
 
     /// For the moment at which the reports about a VM end.

@@ -190,6 +190,7 @@ final class JudgedCluster {
         if (!cluster.coordinator().equals(dc)) health.lastControllerLoss = next;
         if (members() > members) delays.reset();
         if (health.isSupervised) calls.forEach(this::noticeAbort);
+        player.noteFrozen();
         dependencies.update();
         requests.checkShutdowns();
     }
@@ -340,6 +341,9 @@ final class JudgedCluster {
         dependencies.update();
         dependencies.called(call, host);
         delays.called(call, host);
+        // A migration that was queued behind a failed one replaces its record.
+        if (health.queued.contains(new Health.Place(resource, host)))
+            player.forgetHistory(resource);
         crashes.called(call);
         checks.called(call);
         if (call.is(Task.START)) health.unawaited.remove(resource);

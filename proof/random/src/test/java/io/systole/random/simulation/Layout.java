@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 /// @param keptOnChange those with `on-change=keep`
 /// @param partners     the primitives of each group, and of each colocation with anything but a clone
 /// @param staying      those with `on-drain=stay`
+/// @param stopsOnDrain whether any has `on-drain=stop`
 /// @param blocksOnFailure whether a failed migration counts as a failure of the VM, by `on-fail=block`
 record Layout(
         List<String> resources,
@@ -31,6 +32,7 @@ record Layout(
         List<Dependency> optionalOrders,
         List<Dependency.OnAny> redundantDependencies,
         boolean hasUtilization,
+        boolean stopsOnDrain,
         boolean blocksOnFailure) {
 
     /// A cloned resource that a VM uses on its host.
@@ -71,6 +73,7 @@ record Layout(
                 Dependency.optionalIn(document),
                 Dependency.OnAny.in(document),
                 !all(document, "utilization").isEmpty(),
+                has(document, "on-drain", "stop"),
                 all(document, "op").stream()
                         .anyMatch(it -> it.attribute("on-fail", "").equals("block")));
     }

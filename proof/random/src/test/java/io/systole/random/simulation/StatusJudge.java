@@ -208,6 +208,10 @@ final class StatusJudge {
         recover();
         // The probes after the shutdown would find that out, and stop what has stayed for its sake.
         if (layout.machines().stream().anyMatch(this::hasDiedUnnoticed)) return;
+        // A VM with `on-drain=stop` starts after the shutdown, and lower priorities give way.
+        if (layout.hasUtilization()
+                && layout.stopsOnDrain()
+                && !running().containsAll(layout.singles())) return;
         List<NodeName> hosts =
                 status().hosts().stream()
                         .filter(HostStatus::mayShutDown)
