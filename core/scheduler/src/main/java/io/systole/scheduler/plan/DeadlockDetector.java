@@ -29,7 +29,7 @@ public final class DeadlockDetector {
     private DeadlockDetector(ActionPlan plan, Set<PlannedAction> impossible) {
         this.plan = plan;
         for (PlannedAction action : plan.chosen()) {
-            if (impossible.contains(action)) {
+            if (impossible.contains(action) || lacksDeparture(action)) {
                 // It waits for one input that never comes.
                 waiting.put(action, 1);
                 continue;
@@ -42,6 +42,17 @@ public final class DeadlockDetector {
             }
             waiting.put(action, inputs);
         }
+    }
+
+    /// Whether the action is a `migrate_from` whose `migrate_to` can't run. Their order does not pass that on.
+    private boolean lacksDeparture(PlannedAction action) {
+        return action.is(Task.MIGRATE_FROM)
+                && plan.inputs(action).stream()
+                        .map(PlannedInput::action)
+                        .anyMatch(it ->
+                                it.is(Task.MIGRATE_TO)
+                                        && it.primitive().equals(action.primitive())
+                                        && !plan.isRunnable(it));
     }
 
     public static List<Deadlock> of(ActionPlan plan) {

@@ -61,6 +61,7 @@ public final class Invariants {
         this.changes = new PlannedChanges(schedule.graph());
         this.judge = new ImpactJudge(facts, changes, schedule);
         facts.primitives().forEach(this::checkInterruption);
+        facts.primitives().forEach(this::checkDeparture);
         new SafetyChecks(facts, changes, breaches::add).check();
         for (var harm : schedule.violations())
             breaches.add(new Breach(Promise.HARMLESS, harm.step().key(), harm.words()));
@@ -119,6 +120,14 @@ public final class Invariants {
                                 ? Promise.MIGRATABLE_KEEPS_RUNNING
                                 : Promise.DEPENDANTS_KEEP_RUNNING;
         breaches.add(new Breach(promise, resource.id(), interruption.describe()));
+    }
+
+    private void checkDeparture(Primitive resource) {
+        if (!changes.all(resource, Task.MIGRATE_FROM).isEmpty()
+                && changes.all(resource, Task.MIGRATE_TO).isEmpty()
+                && facts.of(resource).halfDone().isEmpty())
+            breaches.add(
+                    new Breach(Promise.COMPLETE, resource.id(), "arrives without having left"));
     }
 
     private void checkCompletion() {
