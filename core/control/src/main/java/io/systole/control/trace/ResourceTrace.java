@@ -138,6 +138,7 @@ public final class ResourceTrace {
 
     /// An unmanaged resource may keep running on a host that has left. But no probe will show whether a migration has arrived.
     void leave(NodeName host, Instant at) {
+        if (ends.isDoubtedOn(host)) ends.trustCrash();
         if (!presenceOn(host).isUnconfirmed()) return;
         if (migrations.source() == Source.STAYED) ruleOut(host);
         else end(host, Cause.UNKNOWN, at);
