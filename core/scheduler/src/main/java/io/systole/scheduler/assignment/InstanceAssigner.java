@@ -1,5 +1,6 @@
 package io.systole.scheduler.assignment;
 
+import io.systole.model.Behavior;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.NodeScores;
@@ -32,7 +33,7 @@ final class InstanceAssigner {
         int placed = held + keepOnCurrentNodes(parent, instances, limits, held);
         for (Resource instance : instances) {
             if (!builder.isUnassigned(instance)) continue;
-            if (placed >= total) {
+            if (placed >= total && !runsUnmanaged(instance)) {
                 builder.banFromAllNodes(instance, Cause.INSTANCE, "collective_limit_reached");
             } else if (!builder.isInAssignment(instance)) {
                 // The condition skips an instance that is being placed further up the call stack,
@@ -47,6 +48,15 @@ final class InstanceAssigner {
                 }
             }
         }
+    }
+
+    /// Such an instance keeps running beyond `clone-max`, so it keeps its node, and serves its dependants there.
+    private boolean runsUnmanaged(Resource instance) {
+        var activity = context.situation.of(instance);
+        return context.inventory.policy().has(Behavior.FOLLOW_UNMANAGED_PARENT)
+                && activity.isActive()
+                && !activity.managed()
+                && !instance.isRemoved();
     }
 
     /// Completes the placement of the held instances, counts them on their nodes, and returns their number. An instance

@@ -99,8 +99,20 @@ final class PrimitiveAssigner {
         builder.changeScores(primitive, effect.scores());
         // `evict` leaves the resource without a node, whatever the mode.
         if (effect.unplaceable()) builder.evict(primitive);
-        if (mayBeIgnored && !builder.hasOpenNode(builder.scores(primitive)))
-            builder.changeScores(primitive, before);
+        if (mayBeIgnored && !hasNodeLeft(primitive)) builder.changeScores(primitive, before);
+    }
+
+    /// Whether the scores leave the resource a node. Under `continuity` that node must have room, too.
+    private boolean hasNodeLeft(Primitive primitive) {
+        NodeScores scores = builder.scores(primitive);
+        boolean needsRoom =
+                context.inventory.policy().has(Behavior.BALANCE_CALMLY)
+                        && context.inventory.options().placement() != PlacementStrategy.DEFAULT;
+        return needsRoom
+                ? scores.nodes().stream()
+                        .anyMatch(it ->
+                                builder.isOpen(it, scores) && fitsBesideResidents(primitive, it))
+                : builder.hasOpenNode(scores);
     }
 
     /// Adds the preferences of the colocation's dependent to the scores of its primary, unless they would leave no node.

@@ -104,7 +104,9 @@ public final class PlanCost {
         var cause = it.cause().kind();
         // A migration avoids a dependency's recovery only if the dependency is a clone, which can
         // serve the resource on another node.
-        boolean followsRecovery = cause.isForced() && !(it.cause().root().top() instanceof Clone);
+        boolean followsRecovery =
+                cause == InterruptionCause.DEPENDENCY_STARTS
+                        || (cause.isForced() && !(it.cause().root().top() instanceof Clone));
         Harm harm;
         if (it.to().isEmpty() && isVm) harm = Harm.VM_STOPS;
         else if (it.to().isEmpty())

@@ -109,7 +109,7 @@ final class StockPlan {
     }
 
     /// It goes to a host that can't run it or lacks its partner, migrates where that has just failed, is disturbed during its migration, or is moved
-    /// against its `on-drain` or with doubtful parameters.
+    /// against its `on-drain`, with doubtful parameters, or for a failure that is not confirmed.
     private boolean isMishandled(Primitive resource) {
         var activity = facts.of(resource);
         var targets =
@@ -124,6 +124,10 @@ final class StockPlan {
                 activity.requiredNode().isPresent()
                         && !(activity.migration() instanceof MigrationState.GivenUp);
         if (activity.change().doubt().isPresent() && !targets.isEmpty()) return true;
+        boolean isAskedAgain =
+                facts.situation().unconfirmedFailures().stream()
+                        .anyMatch(it -> it.resource() == resource && it.isOpen());
+        if (isAskedAgain && !activity.active().containsAll(targets)) return true;
         if (isMigrating || isInDoubt(resource))
             return includes(resource, Task.STOP) || !targets.isEmpty();
         return targets.stream().anyMatch(activity.unfit()::exclude)
