@@ -58,6 +58,7 @@ public final class RestartsAfterBoot {
             if (!situation.of(dependant).isActive() && isProbed(dependant))
                 orderProbesBeforeBoots(dependant);
             if (!mayRestart(dependant)) continue;
+            needs.bootDependenciesOf(dependant).forEach(this::handOver);
             List<Action> boots = boots(dependant);
             if (boots.isEmpty()
                     || boots.stream()
@@ -78,6 +79,19 @@ public final class RestartsAfterBoot {
                 for (Action probe : draft.actionsOf(dependant))
                     if (probe.isProbe() && probe.node().filter(Node::isClusterNode).isPresent())
                         draft.relate(probe, boot, OrderFlag.PLAIN, OrderFlag.YIELDS);
+    }
+
+    /// Avoids the boot of a clone or a set whose last running members stop for good while others start: they stop afterwards.
+    private void handOver(BootDependency dependency) {
+        if (!dependency.isUpWith(situation::isServing)
+                || dependency.isUpWith(
+                        it -> situation.isServing(it) && assignment.node(it).isPresent())) return;
+        for (Primitive leaving : dependency.primitives())
+            if (situation.isServing(leaving) && assignment.node(leaving).isEmpty())
+                for (Action stop : draft.all(leaving, Task.STOP))
+                    for (Primitive coming : dependency.primitives())
+                        for (Action boot : bootsOf(coming))
+                            draft.relate(boot, stop, OrderFlag.PLAIN, OrderFlag.YIELDS);
     }
 
     /// Whether the dependant runs healthy on one node, and may be stopped there. Clone instances are not restarted.
