@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 /// 3. The moves that were skipped as mere preferences are made.
 /// 4. Less important resources give up their room.
 /// 5. Resources are placed as Pacemaker would place them ([PacemakerPlacement]).
-/// 6. Resources that can't start get no room.
+/// 6. Resources that can't start get no room. If their dependencies then do, step 4 is repeated.
 ///
 /// Finally [TargetRotation], [PostponedMigrations] and [AwaitedJobs] may change the best plan, provided that its cost does not rise.
 ///
@@ -125,7 +125,8 @@ final class ReplanningLoop {
         best = withSkippedMoves(best);
         best = withOthersDisplaced(best, room);
         best = withPacemakersPlacement(best, first);
-        return tryAlternative(best, room::withUnusedRoomFreed);
+        Result freed = tryAlternative(best, room::withUnusedRoomFreed);
+        return freed.equals(best) ? best : withOthersDisplaced(freed, room);
     }
 
     /// Finds room for one resource after another, the greatest loss first.

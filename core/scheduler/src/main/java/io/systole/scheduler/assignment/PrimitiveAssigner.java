@@ -99,33 +99,37 @@ final class PrimitiveAssigner {
         builder.changeScores(primitive, effect.scores());
         // `evict` leaves the resource without a node, whatever the mode.
         if (effect.unplaceable()) builder.evict(primitive);
-        if (mayBeIgnored && !hasNodeLeft(primitive)) builder.changeScores(primitive, before);
+        if (mayBeIgnored && !hasNodeLeft(primitive, builder.scores(primitive)))
+            builder.changeScores(primitive, before);
     }
 
     /// Whether the scores leave the resource a node. Under `continuity` that node must have room, too.
-    private boolean hasNodeLeft(Primitive primitive) {
-        NodeScores scores = builder.scores(primitive);
-        boolean needsRoom =
-                context.inventory.policy().has(Behavior.BALANCE_CALMLY)
-                        && context.inventory.options().placement() != PlacementStrategy.DEFAULT;
-        return needsRoom
+    private boolean hasNodeLeft(Primitive primitive, NodeScores scores) {
+        return countsRoom()
                 ? scores.nodes().stream()
                         .anyMatch(it ->
                                 builder.isOpen(it, scores) && fitsBesideResidents(primitive, it))
                 : builder.hasOpenNode(scores);
     }
 
+    private boolean countsRoom() {
+        return context.inventory.policy().has(Behavior.BALANCE_CALMLY)
+                && context.inventory.options().placement() != PlacementStrategy.DEFAULT;
+    }
+
     /// Adds the preferences of the colocation's dependent to the scores of its primary, unless they would leave no node.
     private void addPreferences(Primitive primitive, Colocation colocation) {
         if (!context.influence.affectsPrimary(colocation)) return;
-        builder.changeScores(
-                primitive,
+        NodeScores before = builder.scores(primitive);
+        NodeScores after =
                 context.preferences.addDependent(
-                        colocation,
-                        primitive,
-                        builder.scores(primitive),
-                        Negative.KEEP,
-                        IfNoNodeLeft.ROLL_BACK));
+                        colocation, primitive, before, Negative.KEEP, IfNoNodeLeft.ROLL_BACK);
+        boolean takesLastRoom =
+                countsRoom()
+                        && !colocation.score().isMandatory()
+                        && !hasNodeLeft(primitive, after)
+                        && hasNodeLeft(primitive, before);
+        if (!takesLastRoom) builder.changeScores(primitive, after);
     }
 
     /// Bans a resource that should be stopped from all nodes, and keeps its role from rising while a lost quorum freezes
@@ -251,8 +255,7 @@ final class PrimitiveAssigner {
     /// residents, for which the locations speak as much. Making room takes migrations, after each of which the next plan
     /// may choose differently.
     private Node preferRoom(Primitive primitive, Node best) {
-        if (!context.inventory.policy().has(Behavior.BALANCE_CALMLY)
-                || context.inventory.options().placement() == PlacementStrategy.DEFAULT
+        if (!countsRoom()
                 || !primitive.isUnique()
                 || context.situation.of(primitive).active().contains(best)
                 || fitsBesideResidents(primitive, best)

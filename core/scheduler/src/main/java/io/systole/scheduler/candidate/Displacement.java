@@ -6,22 +6,26 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.replanning.AvailableNodes;
 import io.systole.scheduler.replanning.PlanReview;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// A way to find room for a resource that is down, or whose host shuts down: others give up their room on one node. These are
 /// resources of a lower priority, clone instances that nothing there uses, and newcomers that can do without the room.
 /// The cost of the resulting plan decides whether that is done.
 ///
-/// @param others those that give way, the least important first
+/// @param others those that give way, the least important first. There may be none if the resource was banned
 record Displacement(Primitive resource, Node node, List<Primitive> others) {
     /// Instances come first, then the lowest priority.
     private static final Comparator<Primitive> BY_IMPORTANCE =
@@ -38,24 +42,56 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                 || !resource.isUnique()
                 || review.assignment().node(resource).isPresent()) return Optional.empty();
         var nodes = new AvailableNodes(review);
-        return review.situation().inventory().nodes().stream()
-                .filter(node -> nodes.lacksOnlyRoom(resource, node))
-                .flatMap(node -> on(node, resource, review).stream())
-                .min(
-                        Comparator.comparing(
-                                        (Displacement it) -> it.others.getLast(), BY_IMPORTANCE)
-                                .thenComparingInt(it -> it.others.size()));
+        var all =
+                review.situation().inventory().nodes().stream()
+                        .filter(node ->
+                                isPossible(resource, node, review)
+                                        && !nodes.hasExcludedResource(resource, node))
+                        .flatMap(node -> on(node, resource, review).stream())
+                        .toList();
+        return all.stream()
+                .filter(it -> it.others.isEmpty())
+                .findFirst()
+                .or(() ->
+                        all.stream()
+                                .min(
+                                        Comparator.comparing(
+                                                        (Displacement it) -> it.others.getLast(),
+                                                        BY_IMPORTANCE)
+                                                .thenComparingInt(it -> it.others.size())));
+    }
+
+    /// Whether nothing speaks against the node but its room, and a ban because the resource could not start.
+    private static boolean isPossible(Primitive resource, Node node, PlanReview review) {
+        var assignment = review.assignment();
+        return assignment.isAllowed(resource, node)
+                && assignment.of(node).isUsable()
+                && !review.situation().of(resource).unfit().exclude(node)
+                && review.holds().bans().stream()
+                        .noneMatch(it ->
+                                it.resource() == resource
+                                        && it.node() == node
+                                        && !isForUnusedRoom(it))
+                && assignment.scores(resource).contributions(node).stream()
+                        .filter(it -> it.amount().isNegative())
+                        .allMatch(it -> it.cause() == Cause.CAPACITY || it.cause() == Cause.HOLD);
+    }
+
+    private static boolean isForUnusedRoom(Holds.Ban ban) {
+        return ban.reason() instanceof BanReason.CannotStart;
     }
 
     /// Takes the room of all that may give way, and then gives it back to as many as possible, the most important first.
     private static Optional<Displacement> on(Node node, Primitive resource, PlanReview review) {
         Utilization room = Utilization.read(node.utilization());
+        Set<Primitive> needed = neededBy(resource, review);
         var others = new ArrayList<Primitive>();
         for (Resource any : review.situation().inventory().all())
             if (any instanceof Primitive it
                     && review.assignment().node(it).equals(Optional.of(node))) {
-                if (mayGiveWay(it, resource, review) && isLessUrgent(it, resource, node, review))
-                    others.addFirst(it);
+                if (!needed.contains(it)
+                        && isFree(it, review)
+                        && isLessUrgent(it, resource, node, review)) others.addFirst(it);
                 else room = room.minus(Utilization.neededBy(it));
             }
         Utilization need = Utilization.neededBy(resource);
@@ -71,7 +107,24 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
             room = left;
             others.remove(other);
         }
-        return Optional.of(new Displacement(resource, node, others)).filter(_ -> !others.isEmpty());
+        return Optional.of(new Displacement(resource, node, others));
+    }
+
+    /// Returns all that the resource may need, also indirectly.
+    private static Set<Primitive> neededBy(Primitive resource, PlanReview review) {
+        var found = new LinkedHashSet<Primitive>();
+        var open = new ArrayList<>(List.of(resource));
+        while (!open.isEmpty()) {
+            Primitive next = open.removeLast();
+            Stream.concat(
+                            review.needs().of(next).stream()
+                                    .flatMap(it -> it.resource().primitives().stream()),
+                            review.needs().bootDependenciesOf(next).stream()
+                                    .flatMap(it -> it.primitives().stream()))
+                    .filter(found::add)
+                    .forEach(open::add);
+        }
+        return found;
     }
 
     private static boolean followsInGroup(Primitive member, List<Primitive> others) {
@@ -81,12 +134,10 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                         .anyMatch(others::contains);
     }
 
-    private static boolean mayGiveWay(Primitive other, Primitive resource, PlanReview review) {
-        var activity = review.situation().of(other);
-        return activity.managed()
-                && !activity.blocked()
-                && activity.requiredNode().isEmpty()
-                && review.needs().of(resource).stream().noneMatch(it -> it.includes(other));
+    /// Whether the cluster may choose the resource's node.
+    private static boolean isFree(Primitive resource, PlanReview review) {
+        var activity = review.situation().of(resource);
+        return activity.managed() && !activity.blocked() && activity.requiredNode().isEmpty();
     }
 
     private static boolean isLessUrgent(
@@ -107,24 +158,26 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                         .noneMatch(it -> it.includes(instance));
     }
 
-    /// Returns the reviewed plan's holds, with the resource on the node. What runs there stays, except for the others.
+    /// Returns the reviewed plan's holds, with the resource on the node. What runs there stays, except for the others, and what
+    /// the resource needs keeps its place in that plan.
     Holds addedTo(PlanReview review) {
         var purpose = new DirectedMove.Spares(resource, /* isDown= */ true);
-        var staying =
-                review.situation().runningOn(node).stream()
-                        .filter(it ->
-                                !others.contains(it)
-                                        && review.running().staysOn(it, node, review.assignment()))
-                        .filter(it ->
-                                review.needs().of(it).stream()
-                                        .noneMatch(
-                                                need -> others.stream().anyMatch(need::includes)));
+        var moves = new ArrayList<>(List.of(new DirectedMove(resource, node, purpose)));
+
+        for (Primitive it : review.situation().runningOn(node))
+            if (!others.contains(it)
+                    && review.running().staysOn(it, node, review.assignment())
+                    && review.needs().of(it).stream()
+                            .noneMatch(need -> others.stream().anyMatch(need::includes)))
+                moves.add(new DirectedMove(it, node, purpose));
+        for (Primitive it : neededBy(resource, review))
+            if (isFree(it, review))
+                review.assignment()
+                        .node(it)
+                        .ifPresent(place -> moves.add(new DirectedMove(it, place, purpose)));
         return review.holds()
                 .without(others)
-                .with(
-                        Stream.concat(Stream.of(resource), staying)
-                                .map(it -> new DirectedMove(it, node, purpose))
-                                .toList(),
-                        /* moreBans= */ List.of());
+                .withoutBans(it -> it.resource() == resource && isForUnusedRoom(it))
+                .with(moves, /* moreBans= */ List.of());
     }
 }

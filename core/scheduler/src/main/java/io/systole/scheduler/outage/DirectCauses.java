@@ -145,13 +145,20 @@ final class DirectCauses {
         if (activity.isLocationUncertain()) return Optional.of(InterruptionCause.IN_DOUBT);
         if (isStoppedByDrain(resource) && !migratesLive(resource))
             return Optional.of(InterruptionCause.DRAIN_STOPS);
-        if (displaced.contains(resource) && !migratesLive(resource))
+        if ((displaced.contains(resource) && !migratesLive(resource)) || isOutranked(resource))
             return Optional.of(InterruptionCause.DISPLACED);
         if (isInterruptedByChange(resource))
             return Optional.of(InterruptionCause.DEFINITION_CHANGED);
         return activity.startPending()
                 ? Optional.of(InterruptionCause.START_UNFINISHED)
                 : Optional.empty();
+    }
+
+    /// Whether the resource gets no node, because one of a higher priority takes its place.
+    private boolean isOutranked(Primitive resource) {
+        return assignment.node(resource).isEmpty()
+                && displacing(resource).stream()
+                        .anyMatch(it -> it.top().priority() > resource.top().priority());
     }
 
     /// Whether all nodes of the resource are unreachable or are fenced, and the resource does not migrate away before.

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// The restrictions that placement must obey in one plan: resources that are held where they run or directed to a node, and nodes
 /// that resources must avoid. Immutable: the scheduler plans in rounds, and each round gets a new instance.
@@ -57,6 +58,12 @@ public final class Holds {
         var left = new LinkedHashMap<>(fixedPlacements);
         left.keySet().removeAll(resources);
         return new Holds(left, bans);
+    }
+
+    public Holds withoutBans(Predicate<Ban> isLifted) {
+        var left = new LinkedHashSet<>(bans);
+        left.removeIf(isLifted);
+        return new Holds(fixedPlacements, left);
     }
 
     /// Returns the holds and directed moves, in the order in which they were added.

@@ -51,8 +51,8 @@ final class UnsettledMigrations {
     /// Bans the resource from the targets whose backoff lasts, except from a node on which it is active.
     private static void banFailedTargets(
             Primitive primitive, ResourceActivity activity, ScoreTableBuilder builder) {
-        // A failed resource that has to leave needs a start, not a migration.
-        if (activity.failed()
+        // A failed or lost resource that has to leave needs a start, not a migration.
+        if (!builder.situation().isServing(primitive)
                 && activity.active().stream()
                         .noneMatch(it -> builder.situation().of(it).isUsable())) return;
         for (AvoidedTarget avoidance : activity.migrations().avoided()) {

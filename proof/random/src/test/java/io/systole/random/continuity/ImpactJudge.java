@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Tells what a plan does to each resource, and whether an interruption is necessary.
 final class ImpactJudge {
@@ -208,6 +209,25 @@ final class ImpactJudge {
                         .filter(this::isInterrupted)
                         .anyMatch(it ->
                                 allowsInterruption(it) || followsAllowedInterruption(it, seen));
+    }
+
+    /// It depends on such a resource, which the plan does not start.
+    boolean needsWhatStaysDown(Primitive resource, Predicate<Primitive> counts) {
+        return needs.of(resource).stream()
+                .anyMatch(need ->
+                        !need.of().isEmpty()
+                                && need.of().stream()
+                                        .allMatch(it -> counts.test(it) && !isStarted(it)));
+    }
+
+    /// A dependant is migrating or being looked for, so the boot waits for a later plan.
+    boolean awaitsDependant(Primitive resource) {
+        return facts.primitives().stream()
+                .filter(it ->
+                        facts.of(it).halfDone().isPresent()
+                                || !facts.of(it).migration().toProbe().isEmpty())
+                .flatMap(it -> needs.of(it).stream())
+                .anyMatch(need -> need.of().contains(resource));
     }
 
     boolean hasLostDependency(Primitive resource) {

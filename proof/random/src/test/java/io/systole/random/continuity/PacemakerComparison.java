@@ -90,6 +90,15 @@ record PacemakerComparison(
             Primitive resource = loss.resource();
             if (theirHarm(resource, stock).isPresent()) continue;
             if (!loss.harm().isStop() && needsSwitchover(resource, stock)) continue;
+            if (needsRestartElsewhere(resource, stock)) continue;
+            if (!loss.harm().isStop()
+                    && judge.needsWhatStaysDown(
+                            resource,
+                            it ->
+                                    ourHarm(it).isPresent()
+                                            && facts.isHealthy(it)
+                                            && isException(it)
+                                            && !(it.top() instanceof Clone))) continue;
             boolean isTradeOff = facts.competesForRoom(resource) || sparesPartner(loss, stock);
             boolean isWorse =
                     isTradeOff
@@ -140,6 +149,24 @@ record PacemakerComparison(
                                         .isPresent());
     }
 
+    /// Its host shuts down, and Pacemaker makes room for it by restarting a VM of another host.
+    private boolean needsRestartElsewhere(Primitive resource, StockPlan stock) {
+        return isOnLeavingHost(resource)
+                && facts.primitives().stream()
+                        .anyMatch(it ->
+                                !isOnLeavingHost(it)
+                                        && ourHarm(it).isEmpty()
+                                        && it.top().priority() >= resource.top().priority()
+                                        && theirHarm(it, stock)
+                                                .equals(Optional.of(Harm.VM_RESTARTS)));
+    }
+
+    private boolean isOnLeavingHost(Primitive resource) {
+        return facts.home(resource)
+                .filter(it -> facts.situation().of(it).shuttingDown())
+                .isPresent();
+    }
+
     private String describe(Loss loss) {
         return loss.harm().isStop()
                 ? "stopped as "
@@ -168,7 +195,10 @@ record PacemakerComparison(
 
     private boolean mayBeStarted(Primitive resource) {
         var activity = facts.of(resource);
-        return activity.managed() && !activity.blocked() && !activity.isLocationUncertain();
+        return activity.managed()
+                && !activity.blocked()
+                && !activity.isLocationUncertain()
+                && !judge.awaitsDependant(resource);
     }
 
     private Optional<Harm> theirHarm(Primitive resource, StockPlan stock) {
