@@ -96,6 +96,9 @@ public final class Probes {
                 // The host of a stray guest is known, so there is nothing more to look for.
                 if (state instanceof MigrationState.Stray) return;
                 probeForUnseenArrival(primitive, arrivals);
+                arrivals.possiblyCopyingSource(primitive)
+                        .ifPresent(source ->
+                                queueBehindMigration(probe(primitive, source), primitive, source));
             });
         }
     }

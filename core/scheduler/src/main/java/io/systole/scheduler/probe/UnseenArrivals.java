@@ -64,6 +64,23 @@ final class UnseenArrivals {
                 .toList();
     }
 
+    /// Returns the host that the plan has a VM leave, if a former DC's migration of it may still run there. A second
+    /// `migrate_to` would be queued behind that one, and replace its record. A VM with a monitor is in doubt instead.
+    Optional<Node> possiblyCopyingSource(Primitive vm) {
+        var activity = situation.of(vm);
+        if (!appliesTo(vm)
+                || vm.isConnection()
+                || !activity.managed()
+                || activity.active().size() != 1
+                || assignment.node(vm).filter(activity.active()::contains).isPresent())
+            return Optional.empty();
+        return situation.histories(vm).stream()
+                .filter(it -> activity.active().contains(it.node()) && canBeProbed(it.node()))
+                .filter(it -> HiddenOperation.mayBeDeparture(it.record().entries()))
+                .map(OperationHistory::node)
+                .findFirst();
+    }
+
     private boolean mayBeStarting(Primitive resource, OperationHistory history) {
         return seemsStopped(resource) && HiddenOperation.isPossible(history.entries());
     }

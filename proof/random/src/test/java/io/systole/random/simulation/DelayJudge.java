@@ -12,10 +12,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -44,9 +42,6 @@ final class DelayJudge {
     private final Map<String, Duration> delays = new HashMap<>();
     private final Map<String, List<Instant>> starts = new HashMap<>();
     private final Map<String, Instant> deathsInMigration = new HashMap<>();
-
-    /// The VMs whose last call on a host was a `migrate_to`.
-    private final Set<Health.Place> justMigrated = new HashSet<>();
 
     /// The drained hosts that were up at the last look.
     private List<NodeName> drained = List.of();
@@ -122,12 +117,7 @@ final class DelayJudge {
         drained = health.drained.stream().filter(it -> cluster.host(it).isUp()).toList();
     }
 
-    void called(AgentCall call, NodeName host) {
-        var place = new Health.Place(call.resource(), host);
-        if (!call.is(Task.MIGRATE_TO)) {
-            justMigrated.remove(place);
-            health.queued.remove(place);
-        } else if (!justMigrated.add(place)) health.queued.add(place);
+    void called(AgentCall call) {
         if (!call.is(Task.START)) return;
         health.unwatched.remove(call.resource());
         Duration delay = delays.remove(call.resource());
@@ -157,7 +147,6 @@ final class DelayJudge {
         return !health.leaving.contains(source)
                 && !health.unclean.contains(source)
                 && !health.hanging.contains(migration.call().resource())
-                && !health.queued.contains(new Health.Place(migration.call().resource(), source))
                 && migration.began().isAfter(health.lastControllerLoss);
     }
 

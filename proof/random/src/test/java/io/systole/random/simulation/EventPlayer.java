@@ -231,7 +231,7 @@ record EventPlayer(
     }
 
     /// Without reports, only the history distinguishes a paused copy from the VM itself.
-    void forgetHistory(String resource) {
+    private void forgetHistory(String resource) {
         if (!hasPausedCopy(resource) || !health.everFailed.contains(resource)) return;
         if (!health.isReported(resource)) health.faulty.add(resource);
         health.forgotten.add(resource);

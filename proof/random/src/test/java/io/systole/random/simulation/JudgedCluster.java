@@ -340,10 +340,8 @@ final class JudgedCluster {
         timeline.called(call, host);
         dependencies.update();
         dependencies.called(call, host);
-        delays.called(call, host);
-        // A migration that was queued behind a failed one replaces its record.
-        if (health.queued.contains(new Health.Place(resource, host)))
-            player.forgetHistory(resource);
+        delays.called(call);
+
         crashes.called(call);
         checks.called(call);
         if (call.is(Task.START)) health.unawaited.remove(resource);

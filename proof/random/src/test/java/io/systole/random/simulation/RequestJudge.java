@@ -55,7 +55,6 @@ final class RequestJudge {
         Instant began = running.began();
         return running.call().is(Task.MIGRATE_TO)
                 && began.isAfter(health.lastControllerLoss)
-                && !health.queued.contains(new Health.Place(running.call().resource(), source))
                 && !health.hanging.contains(running.call().resource())
                 && (source.equals(leaving)
                         ? began.isBefore(since.plus(ESCALATION))
