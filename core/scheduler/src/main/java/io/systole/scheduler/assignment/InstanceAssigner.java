@@ -55,8 +55,7 @@ final class InstanceAssigner {
         var activity = context.situation.of(instance);
         return context.inventory.policy().has(Behavior.FOLLOW_UNMANAGED_PARENT)
                 && activity.isActive()
-                && !activity.managed()
-                && !instance.isRemoved();
+                && !activity.managed();
     }
 
     /// Completes the placement of the held instances, counts them on their nodes, and returns their number. An instance

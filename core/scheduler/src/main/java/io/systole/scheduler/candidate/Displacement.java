@@ -6,6 +6,8 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.Need;
+import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Holds;
@@ -89,7 +91,7 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
         for (Resource any : review.situation().inventory().all())
             if (any instanceof Primitive it
                     && review.assignment().node(it).equals(Optional.of(node))) {
-                if (!needed.contains(it)
+                if ((!needed.contains(it) || isReplaceable(it, resource, node, review))
                         && isFree(it, review)
                         && isLessUrgent(it, resource, node, review)) others.addFirst(it);
                 else room = room.minus(Utilization.neededBy(it));
@@ -125,6 +127,17 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                     .forEach(open::add);
         }
         return found;
+    }
+
+    /// Whether the resource is only ordered after the instance, so that one on another node will do.
+    private static boolean isReplaceable(
+            Primitive instance, Primitive resource, Node node, PlanReview review) {
+        return !instance.isUnique()
+                && review.needs().of(resource).stream()
+                        .noneMatch(it -> it.kind() == Need.Kind.COLOCATION && it.includes(instance))
+                && ServingInstances.interchangeableWith(instance).stream()
+                        .flatMap(it -> review.assignment().node(it).stream())
+                        .anyMatch(it -> it != node);
     }
 
     private static boolean followsInGroup(Primitive member, List<Primitive> others) {
@@ -171,7 +184,7 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                             .noneMatch(need -> others.stream().anyMatch(need::includes)))
                 moves.add(new DirectedMove(it, node, purpose));
         for (Primitive it : neededBy(resource, review))
-            if (isFree(it, review))
+            if (isFree(it, review) && !others.contains(it))
                 review.assignment()
                         .node(it)
                         .ifPresent(place -> moves.add(new DirectedMove(it, place, purpose)));

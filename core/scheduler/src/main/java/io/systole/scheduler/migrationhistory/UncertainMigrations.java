@@ -318,6 +318,7 @@ public final class UncertainMigrations {
 
     /// Whether the resource has since been found running on a third host, and is on neither end of the migration. The source must
     /// be down or have reported it absent. The target must be down, or have no history of the resource and so be probed anyway.
+    /// After a successful `migrate_to` it is enough that the target has reported the resource absent.
     private boolean runsElsewhere(RecordedMigration attempt, MigratedResource subject) {
         if (!subject.isSingle() || !attempt.namesBothNodes()) return false;
         String target = attempt.target();
@@ -327,8 +328,11 @@ public final class UncertainMigrations {
                     case REACHABLE -> !status.isUnknownOn(target, subject.name());
                     case LOST -> true;
                 };
-        return !mayBeThere
-                && answer(attempt, attempt.source(), subject) == ProbeAnswer.ABSENT
+        boolean isOnNeitherEnd =
+                (!mayBeThere && answer(attempt, attempt.source(), subject) == ProbeAnswer.ABSENT)
+                        || (isSuccessfulDeparture(attempt)
+                                && answer(attempt, target, subject) == ProbeAnswer.ABSENT);
+        return isOnNeitherEnd
                 && status.nodes().stream()
                         .filter(node -> !attempt.involves(node))
                         .anyMatch(node -> answer(attempt, node, subject) == ProbeAnswer.RUNS);

@@ -79,24 +79,29 @@ final class DirectCauses {
 
     /// Returns the resources that take the node of `resource`, because a cheaper alternative plan sends them there
     /// ([DirectedMove.Spares]). If `resource` gets another node, only those of a higher priority count, because only a
-    /// higher priority is consent to a restart. A resource that already runs there without a failure takes nothing, nor
+    /// higher priority is consent to a restart, and only for its own sake.
+    /// A resource that already runs there without a failure takes nothing, nor
     /// does one that could run beside all that are there.
     List<Primitive> displacing(Primitive resource) {
         var home = situation.currentNode(resource).filter(it -> assignment.of(it).isUsable());
         if (home.isEmpty() || home.equals(assignment.node(resource))) return List.of();
         return assignment.holds().all().stream()
                 .filter(it ->
-                        it instanceof DirectedMove(_, Node node, DirectedMove.Spares _)
-                                && node == home.get())
+                        it instanceof DirectedMove(_, Node node, DirectedMove.Spares purpose)
+                                && node == home.get()
+                                && mayGiveWay(resource, purpose.other()))
                 .map(FixedPlacement::resource)
-                .filter(it ->
-                        assignment.node(resource).isEmpty()
-                                || it.top().priority() > resource.top().priority())
+                .filter(it -> mayGiveWay(resource, it))
                 .filter(it ->
                         situation.of(it).failed()
                                 || !situation.of(it).active().contains(home.get()))
                 .filter(it -> isOverfull(home.get()) || excludesResident(it, home.get()))
                 .toList();
+    }
+
+    private boolean mayGiveWay(Primitive resource, Primitive other) {
+        return assignment.node(resource).isEmpty()
+                || other.top().priority() > resource.top().priority();
     }
 
     /// Whether the node lacks the capacity to keep all its resources beside those that the plan brings.

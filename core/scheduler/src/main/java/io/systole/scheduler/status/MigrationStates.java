@@ -189,10 +189,12 @@ final class MigrationStates {
     /// @return the state, if the resource remains in doubt
     private Optional<MigrationState> applyEvidence(Primitive resource) {
         var activity = builder.of(resource);
-        // A node with a failed probe needs a stop, but not while a migration is half done, that is,
+        // A node with a failed probe or a third copy needs a stop, but not while a migration is
+        // half done, that is,
         // `migrate_to` has succeeded and `migrate_from` has no result.
         if (activity.halfDone.isEmpty())
             evidence.failedProbes(resource).forEach(activity.leftovers::addFirst);
+        else activity.leftovers.retainAll(activity.active);
         // On a host that is down there is nothing left to stop.
         activity.leftovers.removeIf(node -> evidence.reachability(node) == NodeReachability.DOWN);
 

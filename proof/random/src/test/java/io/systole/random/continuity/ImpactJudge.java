@@ -101,8 +101,9 @@ final class ImpactJudge {
         if (facts.situation().of(home).shuttingDown() && hasToStop)
             return Optional.of(Necessity.NODE_LEAVES);
         if (allowsInterruption(resource)) return Optional.of(Necessity.ALLOWED);
-        if (isOutranked(resource, home)) return Optional.of(Necessity.OUTRANKED);
         var dependency = dependency(resource);
+        if (isOutranked(resource, home) && !followsLostMinimum(resource))
+            return Optional.of(Necessity.OUTRANKED);
         if (dependency.isPresent()) return dependency;
         if (hasLostPromoted(resource)) return Optional.of(Necessity.DEPENDENCY_GONE);
         if (hasLostPartner(resource)) return Optional.of(Necessity.PARTNER_GONE);
@@ -243,6 +244,12 @@ final class ImpactJudge {
                 .anyMatch(need ->
                         need.of().stream().filter(it -> !isUnavailable(it)).count()
                                 < need.atLeast());
+    }
+
+    private boolean followsLostMinimum(Primitive resource) {
+        return needs.of(resource).stream()
+                .flatMap(it -> it.of().stream())
+                .anyMatch(it -> isInterrupted(it) && hasLostMinimum(it));
     }
 
     /// Whether a dependency becomes unavailable, and whether that is necessary in turn.

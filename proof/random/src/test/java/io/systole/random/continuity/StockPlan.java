@@ -109,7 +109,7 @@ final class StockPlan {
     }
 
     /// It goes to a host that can't run it or lacks its partner, migrates where that has just failed, is disturbed during its migration, or is moved
-    /// against its `on-drain`, with doubtful parameters, or for a failure that is not confirmed.
+    /// against its `on-drain`, with doubtful parameters, or for a failure that only Pacemaker sees.
     private boolean isMishandled(Primitive resource) {
         var activity = facts.of(resource);
         var targets =
@@ -124,10 +124,12 @@ final class StockPlan {
                 activity.requiredNode().isPresent()
                         && !(activity.migration() instanceof MigrationState.GivenUp);
         if (activity.change().doubt().isPresent() && !targets.isEmpty()) return true;
-        boolean isAskedAgain =
-                facts.situation().unconfirmedFailures().stream()
-                        .anyMatch(it -> it.resource() == resource && it.isOpen());
-        if (isAskedAgain && !activity.active().containsAll(targets)) return true;
+        if (facts.isHealthy(resource)
+                && !activity.active().containsAll(targets)
+                && isTakenForFailed(resource)) return true;
+        if (!targets.isEmpty()
+                && new ResourceDependencies(facts).of(resource).stream().anyMatch(this::endsUnmet))
+            return true;
         if (isMigrating || isInDoubt(resource))
             return includes(resource, Task.STOP) || !targets.isEmpty();
         return targets.stream().anyMatch(activity.unfit()::exclude)
@@ -136,6 +138,21 @@ final class StockPlan {
                         && activity.migrations().avoided().stream()
                                 .anyMatch(it -> targets.contains(it.target())))
                 || (!targets.isEmpty() && isKeptByOnDrain(resource));
+    }
+
+    private boolean isTakenForFailed(Primitive resource) {
+        return schedule.explanation().observation().primitives().stream()
+                .anyMatch(it -> it.id().equals(resource.id()) && it.failed());
+    }
+
+    /// Pacemaker lets an instance that it stops count for `clone-min`.
+    private boolean endsUnmet(ResourceDependencies.Need need) {
+        return new ResourceDependencies(facts).isMinimum(need)
+                && need.of().stream()
+                        .noneMatch(it ->
+                                includes(it, Task.START)
+                                        || (facts.isHealthy(it)
+                                                && !interrupts(it, facts.home(it).orElseThrow())));
     }
 
     /// Pacemaker takes the failed probe of an unmanaged partner for a second copy, and lets the first member of a cloned group

@@ -93,7 +93,9 @@ final class EventJudge {
             case ClusterEvent.Arrived(var resource, var host) ->
                     wasCalled(Task.MIGRATE_FROM, resource, host) && runs(resource, host);
             case ClusterEvent.FoundRunning(var resource, var host) ->
-                    runs(resource, host) || health.mayBeFrozen(resource) || hasDied(resource, host);
+                    runs(resource, host)
+                            || isMistakenCopy(resource, host)
+                            || hasDied(resource, host);
             case ClusterEvent.Started(var resource, var host) ->
                     wasCalled(Task.START, resource, host) && runs(resource, host);
             case ClusterEvent.Stopped(var resource, var host) ->
@@ -131,7 +133,9 @@ final class EventJudge {
                             && FailedCheckNotes.noted(cluster.document()).stream()
                                     .noneMatch(it -> it.resource().equals(resource));
             case ClusterEvent.AlarmRefuted(var resource, var host) ->
-                    runs(resource, host) || hasDied(resource, host);
+                    runs(resource, host)
+                            || isMistakenCopy(resource, host)
+                            || hasDied(resource, host);
         };
     }
 
@@ -161,6 +165,10 @@ final class EventJudge {
     /// The end of each call may be reported once.
     private boolean wasCalled(Task task, String resource, NodeName host) {
         return unreported.remove(task + " " + resource + " " + host);
+    }
+
+    private boolean isMistakenCopy(String vm, NodeName host) {
+        return health.mayBeConfused(vm) && cluster.running().isThere(vm, host);
     }
 
     private boolean runs(String resource, NodeName host) {

@@ -40,9 +40,6 @@ final class Health {
     /// VMs whose last `migrate_to` hangs before it copies anything, so that there is nothing to abort.
     final Set<String> hanging = new HashSet<>();
 
-    /// Where a new DC has queued the last `migrate_to` of a VM behind that of a former one.
-    final Set<Place> queued = new HashSet<>();
-
     /// Of the DC, or by a restart. A migration that began earlier may be supervised by nobody.
     Instant lastControllerLoss = Instant.EPOCH;
 
@@ -97,6 +94,11 @@ final class Health {
     /// Whether the scheduler knows what the hypervisors know of the VM. Then a paused copy excuses nothing.
     boolean isReported(String vm) {
         return hasPromptFacts && !hasStaleFacts && !hidden.contains(vm);
+    }
+
+    /// Whether a paused copy may pass for a second guest, or for the only one.
+    boolean mayBeConfused(String vm) {
+        return (forgotten.contains(vm) || frozen.contains(vm)) && !isReported(vm);
     }
 
     /// Whether a paused copy may pass for the VM.

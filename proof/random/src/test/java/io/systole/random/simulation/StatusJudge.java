@@ -61,10 +61,15 @@ final class StatusJudge {
                                     || (isFaulty && health.hasStaleFacts)
                                     || (isFaulty && !isWatched(resource))
                                     || health.mayBeFrozen(resource)
-                                    || (health.forgotten.contains(resource)
-                                            && !health.isReported(resource)
+                                    || (health.mayBeConfused(resource)
                                             && !really.isEmpty()
-                                            && hosts.containsAll(really));
+                                            && (hosts.containsAll(really)
+                                                    || hosts.stream()
+                                                            .allMatch(it ->
+                                                                    cluster.running()
+                                                                            .isThere(
+                                                                                    resource,
+                                                                                    it))));
                     case UNHEALTHY ->
                             !cluster.services().isUp(resource)
                                     || health.everFailed.contains(resource);
