@@ -59,10 +59,24 @@ record NodeShutdowns(Situation situation) {
                 released.add(hold.resource());
         var everywhere = bansOnAllNodes(stuck);
         var onLeavingNodes =
-                everywhere.stream().filter(it -> situation.of(it.node()).shuttingDown());
+                everywhere.stream()
+                        .filter(it ->
+                                situation.of(it.node()).shuttingDown()
+                                        || isOutlived(it.resource(), holds, stuck));
         return Stream.of(everywhere, onLeavingNodes.toList())
                 .map(bans -> holds.without(released).with(/* more= */ List.of(), bans))
                 .toList();
+    }
+
+    /// Whether a dependant is held so that the resource's move would not restart it. A boot in a later transition does.
+    private static boolean isOutlived(Primitive resource, Holds holds, List<Primitive> released) {
+        return resource.isUnique()
+                && holds.holdOf(resource)
+                        .filter(it ->
+                                it.reason() instanceof HoldReason.NeededBy need
+                                        && holds.keepsRunning(need.user())
+                                        && !released.contains(need.user()))
+                        .isPresent();
     }
 
     /// Removes the holds of resources that were released for a shutdown, so that they are not held again.
