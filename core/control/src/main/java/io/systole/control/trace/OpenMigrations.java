@@ -51,6 +51,14 @@ final class OpenMigrations {
         return Optional.ofNullable(departures.get(target));
     }
 
+    /// Returns the targets of the host's migrations that have no result.
+    List<NodeName> stillCopyingFrom(NodeName host) {
+        return departures.values().stream()
+                .filter(it -> it.host().equals(host) && it.isPending())
+                .map(PastOperation::target)
+                .toList();
+    }
+
     /// Returns those after which the resource is gone from the source.
     List<PastOperation> departed() {
         return departures.values().stream()

@@ -125,15 +125,8 @@ public final class ResourceTrace {
         starts.remove(host);
         end(host, Cause.LOST, at);
         // What a probe has found during the copy was not the guest yet.
-        if (migrations.isSource(host))
-            presences.replaceAll((target, it) ->
-                    it == Presence.FOUND
-                                    && migrations
-                                            .to(target)
-                                            .filter(PastOperation::isPending)
-                                            .isPresent()
-                            ? Presence.POSSIBLE
-                            : it);
+        for (NodeName target : migrations.stillCopyingFrom(host))
+            presences.replace(target, Presence.FOUND, Presence.POSSIBLE);
     }
 
     /// An unmanaged resource may keep running on a host that has left. But no probe will show whether a migration has arrived.

@@ -170,9 +170,11 @@ final class NodeReport {
         return answers && entry.isCompleted() && isLater(entry) && !isPremature(entry);
     }
 
-    /// Whether the entry is a probe of the target from before the migration has failed.
+    /// Whether the entry is a probe of the target from before the migration has failed. One that was planned for a failure
+    /// is not, whatever the hosts' clocks say.
     private boolean isPremature(HistoryEntry entry) {
         return entry.isProbe()
+                && !(entry.note() instanceof Note.MigrationFailures)
                 && ownEntry.isEmpty()
                 && attempt.isDeparture()
                 && attempt.hasFailed()

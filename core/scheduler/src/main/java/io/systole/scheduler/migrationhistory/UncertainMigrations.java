@@ -460,10 +460,9 @@ public final class UncertainMigrations {
         return attempt.isDenied() ? ArrivalEvidence.DENIED : ArrivalEvidence.UNKNOWN;
     }
 
-    /// Returns where the resource may be apart from the source: the target, or any other node if the target is unknown. It is
-    /// also unknown if the guest had left before the attempt, by a migration whose record that attempt has replaced.
+    /// Returns where the resource may be apart from the source: the target, or any other node if the target is unknown.
     private List<Node> nodesBesideSource(RecordedMigration attempt, MigratedResource subject) {
-        if (attempt.namesBothNodes() && !(subject.isSingle() && attempt.foundNothingToMigrate()))
+        if (attempt.namesBothNodes())
             return inventoryBuilder.node(attempt.target()).stream().toList();
         if (!subject.isSingle()) return List.of();
         return inventoryBuilder.nodes().stream()

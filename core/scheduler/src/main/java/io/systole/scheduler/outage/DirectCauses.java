@@ -79,9 +79,8 @@ final class DirectCauses {
 
     /// Returns the resources that take the node of `resource`, because a cheaper alternative plan sends them there
     /// ([DirectedMove.Spares]). If `resource` gets another node, only those of a higher priority count, because only a
-    /// higher priority is consent to a restart, and only for its own sake.
-    /// A resource that already runs there without a failure takes nothing, nor
-    /// does one that could run beside all that are there.
+    /// higher priority is consent to a restart, and only for its own sake. A resource that already runs there without a
+    /// failure takes nothing, nor does one that could run beside all that are there.
     List<Primitive> displacing(Primitive resource) {
         var home = situation.currentNode(resource).filter(it -> assignment.of(it).isUsable());
         if (home.isEmpty() || home.equals(assignment.node(resource))) return List.of();
