@@ -57,7 +57,12 @@ public final class RecoveryActions {
         if (situation.inventory().policy().has(Behavior.READ_HIDDEN_FAILURES)
                 && situation.of(resource).failed()
                 && !resource.isConnection())
-            draft.order(side(resource, Task.STOP), side(clear), OrderFlag.PLAIN, OrderFlag.YIELDS);
+            draft.order(
+                    side(resource, Task.STOP),
+                    side(clear),
+                    OrderFlag.PLAIN,
+                    OrderFlag.GATE,
+                    OrderFlag.YIELDS);
         // PULLS_THEN: a required fencing also makes the clearing required.
         afterFencingOf.ifPresent(remote ->
                 draft.order(
