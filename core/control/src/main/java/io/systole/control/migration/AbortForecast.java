@@ -57,9 +57,15 @@ final class AbortForecast {
     /// Returns the present history, unless a rewrite may have erased a running `migrate_to` from it.
     private static Element better(@Nullable Element known, Element present) {
         if (known == null || known == present) return present;
-        return HiddenOperation.mayBeDeparture(ResourceHistory.of(present).entries())
-                ? known
-                : present;
+        List<HistoryEntry> entries = ResourceHistory.of(present).entries();
+        boolean hasEnded =
+                ResourceHistory.pendingDepartureIn(known)
+                        .map(it -> it.attribute("transition-key"))
+                        .filter(key ->
+                                entries.stream()
+                                        .anyMatch(it -> it.attribute("transition-key").equals(key)))
+                        .isPresent();
+        return !hasEnded && HiddenOperation.mayBeDeparture(entries) ? known : present;
     }
 
     private static boolean isActive(Element history) {
