@@ -147,6 +147,7 @@ final class ImpactJudge {
 
     private boolean isInNeed(Primitive resource) {
         return !facts.isHealthy(resource)
+                || facts.situation().of(facts.home(resource).orElseThrow()).isBeingEvacuated()
                 || facts.situation().of(facts.home(resource).orElseThrow()).shuttingDown();
     }
 
