@@ -41,9 +41,23 @@ class OldMigrationsTest {
     void anOldArrivalDoesNotBelongToANewDeparture() {
         var vm =
                 vm(
-                        List.of(on("start", 30, 2_000), away("migrate_to", 31, 3_000)),
+                        List.of(
+                                on("start", 30, 2_000),
+                                away("migrate_to", 31, 3_000)
+                                        .with(
+                                                "transition-magic",
+                                                "0:0;1:1:0:99999999-2222-3333-4444-555555555555")),
                         List.of(away("migrate_from", 7, 1_000), on("stop", 9, 1_900)));
         assertTrue(vm.halfDone().isPresent(), "half-finished, not arrived");
+    }
+
+    @Test
+    void theHalvesOfOneTransitionBelongTogetherWhateverTheClocksSay() {
+        var vm =
+                vm(
+                        List.of(on("start", 30, 2_000), away("migrate_to", 31, 3_000)),
+                        List.of(away("migrate_from", 7, 2_900)));
+        assertTrue(vm.halfDone().isEmpty(), "arrived");
     }
 
     /// Pacemaker records a recurring monitor as pending, and doesn't correct that if its first run fails.
