@@ -177,7 +177,7 @@ final class ReplanningLoop {
         Optional<Result> withRoom =
                 migrations
                         .forRoom(plan.cost().avoidableLosses())
-                        .map(holds -> cheapestFrom(standing.with(holds, /* moreBans= */ List.of())))
+                        .map(holds -> cheapestFrom(holdPlanner.withCompanions(standing, holds)))
                         .filter(it -> it.plan().cost().isLowerThan(plan.cost()));
         if (withRoom.isPresent()) return withRoom.get();
         for (List<Hold> holds : migrations.forUrgentWork()) {

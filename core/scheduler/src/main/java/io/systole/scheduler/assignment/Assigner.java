@@ -1,10 +1,10 @@
 package io.systole.scheduler.assignment;
 
 import io.systole.model.Behavior;
-import io.systole.model.Role;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -54,9 +54,8 @@ public final class Assigner {
     /// placed. Under `continuity` that includes a resource that the cluster may not stop.
     private static void reserve(Primitive resource, AssignmentContext context) {
         var activity = context.situation.of(resource);
-        if (context.builder.nextRole(resource) != Role.STOPPED
-                && activity.requiredNode().isPresent())
-            context.builder.reserve(resource, activity.requiredNode().get());
+        Optional<Node> required = context.builder.requiredNode(resource);
+        if (required.isPresent()) context.builder.reserve(resource, required.get());
         else if (!activity.managed() && context.inventory.policy().has(Behavior.BALANCE_CALMLY))
             context.situation
                     .currentNode(resource)

@@ -184,6 +184,15 @@ final class AssignmentBuilder implements PromotionBuilder {
         return initialScores.holds().affects(resource);
     }
 
+    /// Returns the node that the state of a migration dictates in this plan.
+    Optional<Node> requiredNode(Primitive resource) {
+        var activity = situation.of(resource);
+        return activity.requiredNode()
+                .filter(it ->
+                        nextRole(resource) != Role.STOPPED
+                                && (activity.isBoundToNode() || !isOutrankedOn(it, resource)));
+    }
+
     /// Whether a resource of a higher priority is directed to the node, so that this one may have to give way.
     boolean isOutrankedOn(Node node, Primitive resource) {
         return initialScores.holds().all().stream()

@@ -154,9 +154,8 @@ final class PrimitiveAssigner {
         } else if (context.inventory.options().stopAll()) {
             builder.placeNowhere(primitive, mode);
         } else {
-            var stay = context.situation.of(primitive).requiredNode();
-            if (stay.isPresent() && builder.nextRole(primitive) != Role.STOPPED)
-                builder.leaveOn(stay.get(), primitive);
+            var stay = builder.requiredNode(primitive);
+            if (stay.isPresent()) builder.leaveOn(stay.get(), primitive);
             else chooseByScores(primitive, wanted, mode);
         }
     }

@@ -87,13 +87,15 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
     private static Optional<Displacement> on(Node node, Primitive resource, PlanReview review) {
         Utilization room = Utilization.read(node.utilization());
         Set<Primitive> needed = neededBy(resource, review);
+        boolean sparesDependant = sparesDependant(resource, review);
         var others = new ArrayList<Primitive>();
         for (Resource any : review.situation().inventory().all())
             if (any instanceof Primitive it
                     && review.assignment().node(it).equals(Optional.of(node))) {
                 if ((!needed.contains(it) || isReplaceable(it, resource, node, review))
                         && isFree(it, review)
-                        && isLessUrgent(it, resource, node, review)) others.addFirst(it);
+                        && isLessUrgent(it, resource, node, sparesDependant, review))
+                    others.addFirst(it);
                 else room = room.minus(Utilization.neededBy(it));
             }
         Utilization need = Utilization.neededBy(resource);
@@ -150,17 +152,38 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
     /// Whether the cluster may choose the resource's node.
     private static boolean isFree(Primitive resource, PlanReview review) {
         var activity = review.situation().of(resource);
-        return activity.managed() && !activity.blocked() && activity.requiredNode().isEmpty();
+        return activity.managed() && !activity.blocked() && !activity.isBoundToNode();
     }
 
+    /// Whether a running resource is stopped because this one stays down.
+    private static boolean sparesDependant(Primitive resource, PlanReview review) {
+        return review.analysis().interruptions().stream()
+                .anyMatch(it ->
+                        it.to().isEmpty()
+                                && review.running().isHealthy(it.resource())
+                                && neededBy(it.resource(), review).contains(resource));
+    }
+
+    /// @param sparesDependant then the resource also comes before others of its priority that are down
     private static boolean isLessUrgent(
-            Primitive other, Primitive resource, Node node, PlanReview review) {
+            Primitive other,
+            Primitive resource,
+            Node node,
+            boolean sparesDependant,
+            PlanReview review) {
         if (!other.isUnique()) return isIdle(other, node, review);
         if (other.top().priority() < resource.top().priority()) return true;
         if (!review.running().isHealthy(other))
-            return review.analysis().chosen(other).stream().noneMatch(it -> it.is(Task.START));
+            return sparesDependant
+                    ? other.top().priority() == resource.top().priority()
+                            && !neededBy(other, review).contains(resource)
+                    : review.analysis().chosen(other).stream().noneMatch(it -> it.is(Task.START));
         Node home = review.running().node(other);
-        return home != node && !review.situation().of(home).shuttingDown();
+        // For a resource that is down, `PostponedMigrations` holds up a drain as a whole.
+        return home != node
+                && !review.situation().of(home).shuttingDown()
+                && (review.assignment().of(home).isUsable()
+                        || review.running().isHealthy(resource));
     }
 
     private static boolean isIdle(Primitive instance, Node node, PlanReview review) {
@@ -184,7 +207,9 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                             .noneMatch(need -> others.stream().anyMatch(need::includes)))
                 moves.add(new DirectedMove(it, node, purpose));
         for (Primitive it : neededBy(resource, review))
-            if (isFree(it, review) && !others.contains(it))
+            if (isFree(it, review)
+                    && !review.running().settlesMigration(it)
+                    && !others.contains(it))
                 review.assignment()
                         .node(it)
                         .ifPresent(place -> moves.add(new DirectedMove(it, place, purpose)));

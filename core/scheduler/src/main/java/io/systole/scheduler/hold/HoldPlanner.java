@@ -8,6 +8,7 @@ import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.replanning.PlanRestrictions;
 import io.systole.scheduler.replanning.PlanReview;
@@ -54,6 +55,11 @@ public final class HoldPlanner {
         return wanted.isEmpty() && bans.isEmpty()
                 ? Holds.NONE
                 : Holds.NONE.with(new ColocatedHolds(running).addTo(wanted), bans);
+    }
+
+    /// Returns the holds with more, and with those for what must stay together with them.
+    public Holds withCompanions(Holds holds, List<Hold> more) {
+        return holds.with(new ColocatedHolds(running).addTo(more), /* moreBans= */ List.of());
     }
 
     /// Returns the present holds, plus those that prevent this plan's interruptions without consent.

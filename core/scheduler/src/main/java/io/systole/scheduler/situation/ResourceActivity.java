@@ -92,6 +92,11 @@ public record ResourceActivity(
         return migrations.decidesNode() ? migration().node() : Optional.empty();
     }
 
+    /// Whether it keeps its [#requiredNode] even against a higher priority. A VM that has only used up its attempts does not.
+    public boolean isBoundToNode() {
+        return requiredNode().isPresent() && !(migration() instanceof MigrationState.GivenUp);
+    }
+
     public boolean monitorPending() {
         return pending.filter(it -> it.task().equals(Task.MONITOR)).isPresent();
     }
