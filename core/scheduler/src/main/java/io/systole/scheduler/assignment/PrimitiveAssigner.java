@@ -99,13 +99,14 @@ final class PrimitiveAssigner {
         builder.changeScores(primitive, effect.scores());
         // `evict` leaves the resource without a node, whatever the mode.
         if (effect.unplaceable()) builder.evict(primitive);
-        if (mayBeIgnored && !hasNodeLeft(primitive, builder.scores(primitive)))
+        if (mayBeIgnored && !hasNodeLeft(primitive, builder.scores(primitive), colocation))
             builder.changeScores(primitive, before);
     }
 
-    /// Whether the scores leave the resource a node. Under `continuity` that node must have room, too.
-    private boolean hasNodeLeft(Primitive primitive, NodeScores scores) {
-        return countsRoom()
+    /// Whether the scores leave the resource a node. Under `continuity` an optional colocation must leave one with room.
+    private boolean hasNodeLeft(Primitive primitive, NodeScores scores, Colocation colocation) {
+        boolean needsRoom = countsRoom() && !colocation.score().isMandatory();
+        return needsRoom
                 ? scores.nodes().stream()
                         .anyMatch(it ->
                                 builder.isOpen(it, scores) && fitsBesideResidents(primitive, it))
@@ -127,8 +128,8 @@ final class PrimitiveAssigner {
         boolean takesLastRoom =
                 countsRoom()
                         && !colocation.score().isMandatory()
-                        && !hasNodeLeft(primitive, after)
-                        && hasNodeLeft(primitive, before);
+                        && !hasNodeLeft(primitive, after, colocation)
+                        && hasNodeLeft(primitive, before, colocation);
         if (!takesLastRoom) builder.changeScores(primitive, after);
     }
 
