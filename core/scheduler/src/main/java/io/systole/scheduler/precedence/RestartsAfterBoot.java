@@ -1,6 +1,7 @@
 package io.systole.scheduler.precedence;
 
 import io.systole.model.Task;
+import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -34,12 +35,14 @@ public final class RestartsAfterBoot {
     private final PlanDraft draft;
     private final Situation situation;
     private final Assignment assignment;
+    private final Constraints constraints;
     private final Needs needs;
 
     public RestartsAfterBoot(Planning planning, Needs needs) {
         this.draft = planning.draft();
         this.situation = planning.situation();
         this.assignment = planning.assignment();
+        this.constraints = planning.constraints();
         this.needs = needs;
     }
 
@@ -82,12 +85,15 @@ public final class RestartsAfterBoot {
     }
 
     /// Avoids the boot of a clone or a set whose last running members stop for good while others start: they stop afterwards.
+    /// One that has lost its ticket must not wait, because another site may start it.
     private void handOver(BootDependency dependency) {
         if (!dependency.isUpWith(situation::isServing)
                 || dependency.isUpWith(
                         it -> situation.isServing(it) && assignment.node(it).isPresent())) return;
         for (Primitive leaving : dependency.primitives())
-            if (situation.isServing(leaving) && assignment.node(leaving).isEmpty())
+            if (situation.isServing(leaving)
+                    && assignment.node(leaving).isEmpty()
+                    && !constraints.lacksTicket(leaving))
                 for (Action stop : draft.all(leaving, Task.STOP))
                     for (Primitive coming : dependency.primitives())
                         for (Action boot : bootsOf(coming))
