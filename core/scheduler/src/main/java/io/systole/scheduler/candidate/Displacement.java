@@ -44,12 +44,15 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                 || !resource.isUnique()
                 || review.assignment().node(resource).isPresent()) return Optional.empty();
         var nodes = new AvailableNodes(review);
+        Set<Primitive> needed = neededBy(resource, review);
+        boolean sparesDependant = sparesDependant(resource, review);
         var all =
                 review.situation().inventory().nodes().stream()
                         .filter(node ->
                                 isPossible(resource, node, review)
                                         && !nodes.hasExcludedResource(resource, node))
-                        .flatMap(node -> on(node, resource, review).stream())
+                        .flatMap(node ->
+                                on(node, resource, needed, sparesDependant, review).stream())
                         .toList();
         return all.stream()
                 .filter(it -> it.others.isEmpty())
@@ -84,10 +87,14 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
     }
 
     /// Takes the room of all that may give way, and then gives it back to as many as possible, the most important first.
-    private static Optional<Displacement> on(Node node, Primitive resource, PlanReview review) {
+    private static Optional<Displacement> on(
+            Node node,
+            Primitive resource,
+            Set<Primitive> needed,
+            boolean sparesDependant,
+            PlanReview review) {
         Utilization room = Utilization.read(node.utilization());
-        Set<Primitive> needed = neededBy(resource, review);
-        boolean sparesDependant = sparesDependant(resource, review);
+
         var others = new ArrayList<Primitive>();
         for (Resource any : review.situation().inventory().all())
             if (any instanceof Primitive it

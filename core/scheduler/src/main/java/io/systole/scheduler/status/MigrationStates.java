@@ -190,8 +190,7 @@ final class MigrationStates {
     private Optional<MigrationState> applyEvidence(Primitive resource) {
         var activity = builder.of(resource);
         // A node with a failed probe or a third copy needs a stop, but not while a migration is
-        // half done, that is,
-        // `migrate_to` has succeeded and `migrate_from` has no result.
+        // half done: `migrate_to` has succeeded and `migrate_from` has no result.
         if (activity.halfDone.isEmpty())
             evidence.failedProbes(resource).forEach(activity.leftovers::addFirst);
         else activity.leftovers.retainAll(activity.active);
