@@ -152,6 +152,7 @@ record PacemakerComparison(
     /// Its host shuts down, and Pacemaker makes room for it by restarting a VM of another host.
     private boolean needsRestartElsewhere(Primitive resource, StockPlan stock) {
         return isOnLeavingHost(resource)
+                && facts.competesForRoom(resource)
                 && facts.primitives().stream()
                         .anyMatch(it ->
                                 !isOnLeavingHost(it)
