@@ -49,7 +49,8 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
         var all =
                 review.situation().inventory().nodes().stream()
                         .filter(node ->
-                                isPossible(resource, node, review)
+                                nodes.isSuitable(resource, node)
+                                        && isUnopposed(resource, node, review)
                                         && !nodes.hasExcludedResource(resource, node))
                         .flatMap(node ->
                                 on(node, resource, needed, sparesDependant, review).stream())
@@ -67,17 +68,13 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
     }
 
     /// Whether nothing speaks against the node but its room, and a ban because the resource could not start.
-    private static boolean isPossible(Primitive resource, Node node, PlanReview review) {
-        var assignment = review.assignment();
-        return assignment.isAllowed(resource, node)
-                && assignment.of(node).isUsable()
-                && !review.situation().of(resource).unfit().exclude(node)
-                && review.holds().bans().stream()
+    private static boolean isUnopposed(Primitive resource, Node node, PlanReview review) {
+        return review.holds().bans().stream()
                         .noneMatch(it ->
                                 it.resource() == resource
                                         && it.node() == node
                                         && !isForUnusedRoom(it))
-                && assignment.scores(resource).contributions(node).stream()
+                && review.assignment().scores(resource).contributions(node).stream()
                         .filter(it -> it.amount().isNegative())
                         .allMatch(it -> it.cause() == Cause.CAPACITY || it.cause() == Cause.HOLD);
     }

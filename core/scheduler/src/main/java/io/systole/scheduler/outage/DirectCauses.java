@@ -89,7 +89,7 @@ final class DirectCauses {
                         it instanceof DirectedMove(_, Node node, DirectedMove.Spares purpose)
                                 && node == home.get()
                                 && (mayGiveWay(resource, purpose.other())
-                                        || isInNeed(it.resource())))
+                                        || situation.isDownOrLosesNode(it.resource())))
                 .map(FixedPlacement::resource)
                 .filter(it -> mayGiveWay(resource, it))
                 .filter(it ->
@@ -97,12 +97,6 @@ final class DirectCauses {
                                 || !situation.of(it).active().contains(home.get()))
                 .filter(it -> isOverfull(home.get()) || excludesResident(it, home.get()))
                 .toList();
-    }
-
-    private boolean isInNeed(Primitive resource) {
-        return !situation.isServing(resource)
-                || situation.of(resource).active().stream()
-                        .anyMatch(it -> situation.of(it).shuttingDown());
     }
 
     private boolean mayGiveWay(Primitive resource, Primitive other) {

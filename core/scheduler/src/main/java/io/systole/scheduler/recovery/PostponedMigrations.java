@@ -86,10 +86,7 @@ public final class PostponedMigrations {
         return losses.stream()
                 .filter(it -> analysis.assignment().node(it).isEmpty() && !migrating.isEmpty())
                 // For a resource that could run on, the holds would never end.
-                .filter(it ->
-                        !situation.isServing(it)
-                                || situation.of(it).active().stream()
-                                        .anyMatch(node -> situation.of(node).shuttingDown()))
+                .filter(situation::isDownOrLosesNode)
                 .findFirst()
                 .map(down ->
                         holds(

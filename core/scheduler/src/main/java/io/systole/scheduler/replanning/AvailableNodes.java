@@ -1,6 +1,5 @@
 package io.systole.scheduler.replanning;
 
-import io.systole.model.Score;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
@@ -32,21 +31,24 @@ public final class AvailableNodes {
         this.running = review.running();
     }
 
+    /// Whether the node can run the resource, leaving aside scores, room and other resources.
+    public boolean isSuitable(Primitive resource, Node node) {
+        return assignment.isAllowed(resource, node)
+                && assignment.of(node).isUsable()
+                && !situation.of(resource).unfit().exclude(node);
+    }
+
     /// Whether the resource could go to the node: nothing bans it, the node has room, and no resource there excludes it.
     public boolean isOpen(Primitive resource, Node node) {
-        Score score = assignment.scores(resource).of(node);
-        return assignment.isAllowed(resource, node)
-                && !score.isNegative()
-                && !situation.of(resource).unfit().exclude(node)
-                && assignment.of(node).isUsable()
+        return isSuitable(resource, node)
+                && !assignment.scores(resource).of(node).isNegative()
                 && hasRoom(resource, node)
                 && !hasExcludedResource(resource, node);
     }
 
     /// Whether the resource could run on the node if there were room.
     public boolean lacksOnlyRoom(Primitive resource, Node node) {
-        if (!assignment.isAllowed(resource, node) || !assignment.of(node).isUsable()) return false;
-        if (situation.of(resource).unfit().exclude(node)) return false;
+        if (!isSuitable(resource, node)) return false;
         boolean lacksRoom = false;
         for (var contribution : assignment.scores(resource).contributions(node)) {
             if (contribution.cause() == Cause.CAPACITY) lacksRoom = true;

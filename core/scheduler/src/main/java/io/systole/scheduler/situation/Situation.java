@@ -143,6 +143,12 @@ public interface Situation {
                 && activity.active().stream().allMatch(node -> of(node).isReachable());
     }
 
+    /// Whether the resource is down, or will be unless it leaves a node that shuts down.
+    default boolean isDownOrLosesNode(Primitive resource) {
+        return !isServing(resource)
+                || of(resource).active().stream().anyMatch(node -> of(node).shuttingDown());
+    }
+
     default Instant now() {
         return inventory().now();
     }
