@@ -29,10 +29,10 @@ class RestartsAfterBootTest {
                     .running("web", "node1");
 
     @Test
-    void theLastMemberOfASetStopsAfterAnotherHasStarted() {
+    void theLastMemberOfASetKeepsRunningWhileAnotherStarts() {
         cluster.resource(dummy("db1", "target-role", "Stopped"));
 
-        assertEquals(List.of("db2_start_0 on node1", "db1_stop_0 on node1"), rounds());
+        assertEquals(List.of("db2_start_0 on node1"), rounds());
     }
 
     @Test
