@@ -227,6 +227,7 @@ final class StatusJudge {
         var before = new LinkedHashMap<String, Integer>();
         running().stream()
                 .filter(this::hasItsDependencies)
+                .filter(it -> !isOnLeavingHost(it))
                 .forEach(resource -> before.put(resource, interruptions(resource)));
         hosts.forEach(cluster.membership()::shutDown);
         recover();
@@ -264,7 +265,9 @@ final class StatusJudge {
                         .filter(it -> it.then().equals(resource) && it.restarts())
                         .map(Dependency::first)
                         .allMatch(it ->
-                                !cluster.running().hosts(it).isEmpty() && hasItsDependencies(it))
+                                !cluster.running().hosts(it).isEmpty()
+                                        && !isOnLeavingHost(it)
+                                        && hasItsDependencies(it))
                 && layout.redundantDependencies().stream()
                         .filter(it -> it.then().equals(resource))
                         .allMatch(it ->
@@ -275,6 +278,11 @@ final class StatusJudge {
                 && layout.singles().stream()
                         .filter(it -> layout.arePartners(resource, it))
                         .allMatch(running()::contains);
+    }
+
+    /// Its host was told to shut down earlier, which is consent to its stop.
+    private boolean isOnLeavingHost(String resource) {
+        return cluster.running().hosts(resource).stream().anyMatch(health.leaving::contains);
     }
 
     private int interruptions(String resource) {
