@@ -103,9 +103,10 @@ public final class PacemakerPlacement {
                     .filter(left::remove)
                     .ifPresent(node -> kept.put(instance, node));
         // A further node goes to an instance that is down, if there is one: another may have to
-        // stay.
+        // stay. An instance beyond `clone-max` gets none, because the next plan would stop it.
         for (Resource instance :
                 clone.children().stream()
+                        .filter(it -> !it.isRemoved())
                         .sorted(Comparator.comparing(it -> situation.of(it).isActive()))
                         .toList()) {
             Optional<Node> node =
