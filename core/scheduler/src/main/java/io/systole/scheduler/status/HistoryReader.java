@@ -285,8 +285,14 @@ final class HistoryReader {
                         .anyMatch(it ->
                                 it.isProbe()
                                         && it.isCompleted()
-                                        && it.expectedExitCode() == ExitCode.NOT_RUNNING
-                                        && HistoryOrder.isNewer(it, monitor));
+                                        && HistoryOrder.isNewer(it, monitor)
+                                        && (it.expectedExitCode() == ExitCode.NOT_RUNNING
+                                                || isOfMigrationTarget(history)));
+    }
+
+    private boolean isOfMigrationTarget(OperationHistory history) {
+        return context.status().migrations(history.resource().baseId()).stream()
+                .anyMatch(it -> it.isDeparture() && it.goesTo(history.node().name().value()));
     }
 
     /// Whether a `migrate_to` has ended the monitor. The controller cancels the monitors before `migrate_to`, but keeps
