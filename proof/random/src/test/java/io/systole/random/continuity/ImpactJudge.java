@@ -102,8 +102,7 @@ final class ImpactJudge {
             return Optional.of(Necessity.NODE_LEAVES);
         if (allowsInterruption(resource)) return Optional.of(Necessity.ALLOWED);
         var dependency = dependency(resource);
-        if (isOutranked(resource, home) && !followsLostMinimum(resource))
-            return Optional.of(Necessity.OUTRANKED);
+        if (isOutranked(resource, home)) return Optional.of(Necessity.OUTRANKED);
         if (dependency.isPresent()) return dependency;
         if (hasLostPromoted(resource)) return Optional.of(Necessity.DEPENDENCY_GONE);
         if (hasLostPartner(resource)) return Optional.of(Necessity.PARTNER_GONE);
@@ -247,7 +246,7 @@ final class ImpactJudge {
                                 < need.atLeast());
     }
 
-    private boolean followsLostMinimum(Primitive resource) {
+    boolean followsLostMinimum(Primitive resource) {
         return needs.of(resource).stream()
                 .flatMap(it -> it.of().stream())
                 .anyMatch(it -> isInterrupted(it) && hasLostMinimum(it));

@@ -242,6 +242,7 @@ record PacemakerComparison(
                 && (judge.hasLostPartner(resource)
                         || judge.hasLostDependency(resource)
                         || judge.hasLostMinimum(resource)
+                        || judge.followsLostMinimum(resource)
                         || judge.followsAllowedInterruption(resource, new HashSet<>())
                         || givesWayToShutdown(resource)
                         || facts.of(resource)

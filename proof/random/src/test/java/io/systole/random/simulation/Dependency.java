@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /// @param restarts the ordering is symmetrical, so a new boot of `first` restarts `then`
 record Dependency(String first, String then, boolean restarts) {
     /// An ordering after a clone, or after a set with `require-all=false`: `then` needs any one of these primitives, anywhere.
+    /// A cloned group has one for each member.
     record OnAny(List<String> firsts, String then) {
         /// Those that are mandatory, and need no promotion.
         static List<OnAny> in(Element document) {
@@ -26,7 +27,8 @@ record Dependency(String first, String then, boolean restarts) {
                     for (Element clone : tops(document).filter(it -> it.is("clone")).toList())
                         if (clone.id().equals(order.attribute("first", "")))
                             for (String then : singles(document, order.attribute("then", "")))
-                                found.add(new OnAny(ids(clone, "primitive"), then));
+                                for (String member : ids(clone, "primitive"))
+                                    found.add(new OnAny(List.of(member), then));
             }
             return found;
         }
