@@ -2,6 +2,7 @@ package io.systole.scheduler.recovery;
 
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Finds the stops and demotions that must wait for a later transition, because a dependant can't stop or leave now. If web
 /// depends on db, then db's stop waits in these cases:
@@ -142,6 +144,13 @@ public final class PostponedRecoveries {
                 && !action.cleansUp();
     }
 
+    /// Returns the resource, and the members before it in its group, with which it restarts.
+    private static Stream<Primitive> withEarlierMembers(Primitive resource) {
+        return resource.parent().orElse(null) instanceof Group group
+                ? group.members().stream().limit(group.members().indexOf(resource) + 1L)
+                : Stream.of(resource);
+    }
+
     /// Whether the action takes down something that the arriving dependant needs: on its target `node`, or anywhere for a
     /// restart.
     private static boolean disturbsArrival(
@@ -151,7 +160,10 @@ public final class PostponedRecoveries {
             Needs needs,
             Predicate<Primitive> restarts) {
         return takesDown(action)
-                && (action.isOn(node) || action.primitive().filter(restarts).isPresent())
+                && (action.isOn(node)
+                        || action.primitive().stream()
+                                .flatMap(PostponedRecoveries::withEarlierMembers)
+                                .anyMatch(restarts))
                 && needs.of(dependant).stream()
                         .anyMatch(need -> action.resource().filter(need::includes).isPresent());
     }
