@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /// may be avoidable, these alternatives are tried in turn ("room" is free capacity on a node):
 ///
 /// 1. No running service loses its room to another resource.
-/// 2. VMs migrate to make room for VMs that are down.
+/// 2. For VMs that are down, an instance is promoted where they have room, or other VMs migrate to make room.
 /// 3. The moves that were skipped as mere preferences are made.
 /// 4. Less important resources give up their room.
 /// 5. Resources are placed as Pacemaker would place them ([PacemakerPlacement]).
@@ -121,6 +121,7 @@ final class ReplanningLoop {
         var room = new RoomCandidates(holdPlanner);
         Result best = planCandidate(first);
         best = tryAlternative(best, room::withRoomKept);
+        best = tryAlternative(best, room::withPromotionNearRoom);
         best = tryAlternative(best, room::withRoomForStopped);
         best = withSkippedMoves(best);
         best = withOthersDisplaced(best, room);

@@ -1,5 +1,6 @@
 package io.systole.scheduler.candidate;
 
+import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.hold.HoldPlanner;
 import io.systole.scheduler.hold.RoomByMigration;
@@ -71,6 +72,35 @@ public final class RoomCandidates {
         return analysis.assignment().of(it.from()).isUsable()
                 && !analysis.assignment().initialScores(it.resource()).of(it.from()).isNegative()
                 && nodes.hasExcludedResource(it.resource(), it.from());
+    }
+
+    /// Returns the present holds, plus bans from the full nodes for each resource that gets no node and waits for a promotion.
+    /// The choice of the instance to promote follows such bans, but knows nothing of room.
+    public Holds withPromotionNearRoom(ImpactAnalysis analysis) {
+        var review = planner.review(analysis);
+        var nodes = new AvailableNodes(review);
+        var bans = new ArrayList<Holds.Ban>();
+        for (Resource resource : analysis.situation().inventory().all())
+            if (resource instanceof Primitive it
+                    && analysis.assignment().node(it).isEmpty()
+                    && awaitsPromotion(it, analysis))
+                for (Node node : analysis.situation().inventory().nodes())
+                    if (!nodes.hasRoom(it, node))
+                        bans.add(new Holds.Ban(it, node, new BanReason.NoRoom()));
+        return review.holds().with(/* more= */ List.of(), bans);
+    }
+
+    /// Whether the resource is down, and must run with the promoted instance of a clone that has none.
+    private static boolean awaitsPromotion(Primitive resource, ImpactAnalysis analysis) {
+        var situation = analysis.situation();
+        return !situation.isServing(resource)
+                && analysis.constraints().primaries(resource).stream()
+                        .filter(it -> it.score().isInfinity() && it.primaryRole() == Role.PROMOTED)
+                        .anyMatch(it ->
+                                it.primary().primitives().stream()
+                                        .filter(situation::isServing)
+                                        .noneMatch(instance ->
+                                                situation.of(instance).role() == Role.PROMOTED));
     }
 
     /// Returns the present holds, changed by the [Displacement] for this resource if there is one.

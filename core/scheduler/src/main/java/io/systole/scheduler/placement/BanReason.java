@@ -38,6 +38,9 @@ public sealed interface BanReason {
     /// The resource waits for something that is down, and another resource needs the room.
     record CannotStart() implements BanReason {}
 
+    /// The node has no room for the resource, so the instance that the resource must run with should be promoted elsewhere.
+    record NoRoom() implements BanReason {}
+
     /// A migration to the node has failed, and another target has waited longer for its turn.
     record TriedLast() implements BanReason {}
 
@@ -53,7 +56,13 @@ public sealed interface BanReason {
             case StartsAfterFencing it -> Optional.of(it.needed());
             case Occupied it -> Optional.of(it.resident());
             case InstanceNotReady it -> Optional.of(it.instance());
-            case Unfit _, DiskOutdated _, Shutdown _, Displaced _, CannotStart _, TriedLast _ ->
+            case Unfit _,
+                    DiskOutdated _,
+                    Shutdown _,
+                    Displaced _,
+                    CannotStart _,
+                    NoRoom _,
+                    TriedLast _ ->
                     Optional.empty();
         };
     }
@@ -70,6 +79,7 @@ public sealed interface BanReason {
             case InstanceNotReady _ -> "it needs " + other + ", which is not ready there";
             case Unfit it -> it.defect();
             case DiskOutdated it -> it.disk().describe();
+            case NoRoom _ -> "that node has no room for it";
             case CannotStart _ -> "it can't start yet, and another resource needs the room";
             case TriedLast _ -> "migrating it there has failed, and another node is tried first";
             case Displaced it -> it.purpose().describe();

@@ -73,7 +73,7 @@ public final class AvailableNodes {
         return relocated.contains(resource);
     }
 
-    private boolean hasRoom(Primitive resource, Node node) {
+    public boolean hasRoom(Primitive resource, Node node) {
         return situation.inventory().options().placement() == PlacementStrategy.DEFAULT
                 || room(node).suffices(Utilization.neededBy(resource));
     }
