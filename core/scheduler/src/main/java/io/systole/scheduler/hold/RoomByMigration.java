@@ -176,14 +176,17 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
     }
 
     /// Whether the resource is in no collective, has no fixed placement yet, and has no mandatory colocation except with
-    /// clones that can run on every node.
+    /// clones. For a running resource these must be able to run on every node.
     private boolean isFreeToMove(Primitive resource) {
         if (resource.parent().isPresent()) return false;
         if (review.assignment().holds().of(resource).isPresent() || nodes.isRelocated(resource))
             return false;
+        boolean isDown = !review.situation().isServing(resource);
         for (Colocation colocation : review.running().colocations(resource))
-            if (colocation.score().isInfinity() && !isEverywhere(colocation.primary()))
-                return false;
+            if (colocation.score().isInfinity()
+                    && !(isDown
+                            ? colocation.primary() instanceof Clone
+                            : isEverywhere(colocation.primary()))) return false;
         return true;
     }
 }
