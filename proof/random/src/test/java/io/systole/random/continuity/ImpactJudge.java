@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Tells what a plan does to each resource, and whether an interruption is necessary.
 final class ImpactJudge {
@@ -127,7 +128,7 @@ final class ImpactJudge {
         return Optional.empty();
     }
 
-    /// One of a higher priority takes its place, in a plan that saves one of a higher priority. A drain is no such emergency.
+    /// One of a higher priority, or what that needs, takes its place, in a plan that saves one of a higher priority. A drain is no such emergency.
     private boolean isOutranked(Primitive resource, Node home) {
         var higher =
                 facts.primitives().stream()
@@ -136,8 +137,17 @@ final class ImpactJudge {
                         .toList();
         return facts.competesForRoom(resource)
                 && higher.stream()
+                        .flatMap(this::withStartingDependencies)
                         .anyMatch(it -> place(it).equals(Optional.of(home.name().value())))
                 && higher.stream().anyMatch(this::isInNeed);
+    }
+
+    private Stream<Primitive> withStartingDependencies(Primitive resource) {
+        return Stream.concat(
+                Stream.of(resource),
+                needs.of(resource).stream()
+                        .flatMap(it -> it.of().stream())
+                        .filter(it -> !facts.isHealthy(it) && isStarted(it)));
     }
 
     private boolean isStarted(Primitive resource) {
