@@ -85,12 +85,17 @@ public final class UnconfirmedFailureReader {
         if (!inventory.policy().has(Behavior.RETRY_FAILED_MONITOR)) return Optional.empty();
         if (entries.stream().noneMatch(MonitorHistory::indicatesAlarm)) return Optional.empty();
         // No recovery would follow the failed probe, so only the monitor can end the doubt.
-        if (resource.options().unmanaged()
-                && entries.stream().anyMatch(it -> it.isProbe() && it.hasFailed()))
-            return Optional.empty();
+        if (resource.options().unmanaged() && hasFailedProbe(entries)) return Optional.empty();
         var history = MonitorHistory.of(entries);
         if (history.results().isEmpty() || retries(resource) == 0) return Optional.empty();
         return new UnconfirmedFailureReader(inventory, resource, node, name, history).read();
+    }
+
+    /// Whether a probe has failed. A rewrite of the history drops its entry, and leaves none that has found the resource.
+    private static boolean hasFailedProbe(List<HistoryEntry> entries) {
+        return entries.stream().anyMatch(it -> it.isProbe() && it.hasFailed())
+                || entries.stream()
+                        .allMatch(it -> it.isPending() || it.exitCode() == ExitCode.NOT_RUNNING);
     }
 
     /// Returns `monitor-retries`. By default only the monitors of VMs are repeated.
