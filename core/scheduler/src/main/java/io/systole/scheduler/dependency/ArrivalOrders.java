@@ -35,9 +35,9 @@ record ArrivalOrders(
     void add(Ordering.Pair pair, Event supplier, Event dependant) {
         OrderFlags flags =
                 EventOrders.withYield(ConstraintOrders.flags(pair.force(), supplier.task()), pair);
+        awaitIncompleteInstance(supplier, dependant);
         if (!(dependant.resource() instanceof Primitive user) || !situation.of(user).isActive()) {
             orders.add(supplier, dependant, flags);
-            awaitIncompleteInstance(supplier, dependant);
             // A group can count as started although a member has no node. So the dependant also
             // waits for each such member.
             if (supplier.resource() instanceof Group group && flags.has(OrderFlag.GATE))
