@@ -103,8 +103,7 @@ final class ReplanningLoop {
                 Stream.concat(Stream.of(all), all.stream().map(List::of)).distinct().toList();
         for (List<Hold> holds : allThenEach) {
             Holds others = plan.holds().without(holds.stream().map(Hold::resource).toList());
-            Result waiting =
-                    runRounds(planning.apply(others.with(holds, /* moreBans= */ List.of())));
+            Result waiting = runRounds(planning.apply(holdPlanner.withCompanions(others, holds)));
             if (waiting.plan().holds().inPlace().containsAll(holds)
                     && waiting.plan()
                             .cost()
@@ -187,7 +186,7 @@ final class ReplanningLoop {
             // and drops out of the plan if the migrations off its host are postponed. That is
             // accepted if they wait only for repeated monitors, which take seconds.
             Result postponed =
-                    runRounds(planning.apply(plan.holds().with(holds, /* moreBans= */ List.of())));
+                    runRounds(planning.apply(holdPlanner.withCompanions(plan.holds(), holds)));
             List<Primitive> left = postponed.plan().feasible().migrating();
             boolean isAcceptable =
                     postponed.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())

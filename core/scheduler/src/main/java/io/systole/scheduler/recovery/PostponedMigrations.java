@@ -71,7 +71,7 @@ public final class PostponedMigrations {
                         holds(
                                 migrating.stream()
                                         .filter(isNotAwaited.negate())
-                                        .filter(this::movesAlone),
+                                        .filter(this::movesWithoutUrgentWork),
                                 givesWayTo))
                 .filter(it -> !it.isEmpty())
                 .distinct()
@@ -128,9 +128,17 @@ public final class PostponedMigrations {
         return Stream.concat(vms.stream(), others).distinct();
     }
 
-    private boolean movesAlone(Primitive vm) {
+    /// Whether no resource that must run with the VM has urgent work, or a migration that can't wait.
+    private boolean movesWithoutUrgentWork(Primitive vm) {
         return analysis.constraints().all().colocations(vm).stream()
-                .noneMatch(it -> it.score().isInfinity());
+                .filter(it -> it.score().isInfinity())
+                .flatMap(it -> Stream.of(it.primary(), it.dependent()))
+                .flatMap(it -> it.top().primitives().stream())
+                .flatMap(it -> analysis.chosen(it).stream())
+                .noneMatch(it ->
+                        urgent.works().containsKey(it)
+                                || (it.is(Task.MIGRATE_TO)
+                                        && !canWait(it.primitive().orElseThrow())));
     }
 
     private boolean canStay(Primitive resource) {
