@@ -93,7 +93,11 @@ public final class UnconfirmedFailureReader {
 
     /// Whether a probe has failed. A rewrite of the history drops its entry, and leaves none that has found the resource.
     private static boolean hasFailedProbe(List<HistoryEntry> entries) {
-        return entries.stream().anyMatch(it -> it.isProbe() && it.hasFailed())
+        return entries.stream()
+                        .anyMatch(it ->
+                                it.isProbe()
+                                        && it.hasFailed()
+                                        && it.exitCode() != ExitCode.NOT_RUNNING)
                 || entries.stream()
                         .allMatch(it -> it.isPending() || it.exitCode() == ExitCode.NOT_RUNNING);
     }
