@@ -10,6 +10,7 @@ import io.systole.control.edit.CibValues;
 import io.systole.model.ExitCode;
 import io.systole.model.Task;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,9 +45,10 @@ final class AbortForecast {
             var own = new LinkedHashMap<String, Element>();
             for (Element history : ResourceHistory.elementsIn(state))
                 own.put(history.id(), better(erased.remove(history.id()), history));
-            // A resource that was stopped may start after its clean-up. Without the section for
-            // histories, the host is in the middle of a rewrite.
-            if (state.child("lrm").isPresent()) erased.values().removeIf(it -> !isActive(it));
+            // A resource that was stopped or blocked may start after its clean-up. Without the
+            // section for histories, the host is in the middle of a rewrite.
+            if (state.child("lrm").isPresent())
+                erased.values().removeIf(it -> !isActive(it) || endsWithFailedStop(it));
             own.putAll(erased);
             known.put(state.id(), own);
         }
@@ -71,6 +73,13 @@ final class AbortForecast {
     private static boolean isActive(Element history) {
         return ResourceHistory.pendingDepartureIn(history).isPresent()
                 || RecordedPresence.of(ResourceHistory.of(history).entries()).isActive();
+    }
+
+    private static boolean endsWithFailedStop(Element history) {
+        return ResourceHistory.of(history).entries().stream()
+                .max(Comparator.comparingLong(HistoryEntry::callId))
+                .filter(it -> it.task().equals(Task.STOP) && it.hasFailed())
+                .isPresent();
     }
 
     /// Returns the VMs whose `migrate_to` is running, as far as that is known.
