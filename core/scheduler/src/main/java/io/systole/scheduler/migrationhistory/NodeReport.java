@@ -129,9 +129,12 @@ final class NodeReport {
 
     /// Whether the node has sent the resource away, and has not run the stop that ends a migration.
     boolean lacksStop() {
+        return hasSentAway() && !hasStopped();
+    }
+
+    private boolean hasSentAway() {
         return ownEntry.filter(it -> it.task().equals(Task.MIGRATE_TO) && it.succeeded())
-                        .isPresent()
-                && !hasStopped();
+                .isPresent();
     }
 
     /// Whether the node was probed again because another host had lost its history. That probe may have replaced the record
@@ -158,13 +161,15 @@ final class NodeReport {
     }
 
     /// Whether the entry is a completed stop or monitor from after the attempt. A recurring monitor that reports a failure
-    /// is no answer, because the failure may have happened later.
+    /// is no answer, because the failure may have happened later, unless the resource has left the node.
     private boolean isAnswer(HistoryEntry entry) {
         boolean answers =
                 switch (entry.task()) {
                     case Task.STOP -> true;
                     case Task.MONITOR ->
-                            !entry.interval().isRecurring() || meaning(entry) == ProbeAnswer.RUNS;
+                            !entry.interval().isRecurring()
+                                    || meaning(entry) == ProbeAnswer.RUNS
+                                    || hasSentAway();
                     default -> false;
                 };
         return answers && entry.isCompleted() && isLater(entry) && !isPremature(entry);
