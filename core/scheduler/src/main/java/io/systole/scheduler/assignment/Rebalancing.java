@@ -35,7 +35,7 @@ final class Rebalancing {
         return !isAnyMigrating
                 && lasts(resource, from, to)
                 && !displaces(resource, to)
-                && !drawsServiceAlong(resource, from);
+                && !drawsOtherAlong(resource, from);
     }
 
     /// Whether the move to `node` would force another resource off that node by a colocation with -INFINITY, which would
@@ -48,13 +48,16 @@ final class Rebalancing {
                 .anyMatch(it -> situation.of(it).active().contains(node));
     }
 
-    /// Whether a colocated resource that can't migrate would follow this one away from `node`, and so be interrupted.
-    private boolean drawsServiceAlong(Primitive resource, Node node) {
+    /// Whether a colocated resource would follow this one away from `node` at a cost: it can't migrate, or its colocation is
+    /// optional, so that it may come in a later transition and reverse the balance.
+    private boolean drawsOtherAlong(Primitive resource, Node node) {
         return resource.lineage().stream()
                 .flatMap(it -> constraints.withThis(it).stream())
                 .filter(it -> it.explicit() && !it.score().isNegative())
-                .flatMap(it -> it.dependent().primitives().stream())
-                .anyMatch(it -> !it.isMigratable() && situation.of(it).active().contains(node));
+                .flatMap(rule ->
+                        rule.dependent().primitives().stream()
+                                .filter(it -> !it.isMigratable() || !rule.score().isInfinity()))
+                .anyMatch(it -> situation.of(it).active().contains(node));
     }
 
     /// Whether the new balance lasts: the loads of the two nodes must differ by more than the resource's own load. Otherwise the
