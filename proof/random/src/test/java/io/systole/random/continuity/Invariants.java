@@ -66,7 +66,7 @@ public final class Invariants {
         for (var harm : schedule.violations())
             breaches.add(new Breach(Promise.HARMLESS, harm.step().key(), harm.words()));
         checkCompletion();
-        new PacemakerComparison(cib, now, facts, judge, changes).check(breaches::add);
+        new PacemakerComparison(cib, now, schedule, facts, judge, changes).check(breaches::add);
     }
 
     public static Invariants check(Cib cib, Instant now, Schedule schedule) {

@@ -5,10 +5,12 @@ import io.systole.model.Policy;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.random.continuity.Breach.Promise;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.simulator.Simulation;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -25,7 +27,12 @@ import java.util.function.Predicate;
 /// running or migrates live. Where resources compete for room, it may lose others than Pacemaker, but not more, and that includes
 /// what stays down. `docs/reference/continuity.md` lists the exceptions.
 record PacemakerComparison(
-        Cib cib, Instant now, DocumentFacts facts, ImpactJudge judge, PlannedChanges changes) {
+        Cib cib,
+        Instant now,
+        Schedule schedule,
+        DocumentFacts facts,
+        ImpactJudge judge,
+        PlannedChanges changes) {
     private static final Set<Necessity> EXCEPTIONS =
             EnumSet.of(
                     Necessity.NOT_WANTED,
@@ -104,9 +111,23 @@ record PacemakerComparison(
                     isTradeOff
                             ? losesMore && stock.isPossible()
                             : loss.harm().isStop() && !stock.usesUnfitHost();
-            if (isWorse && !stock.takesFromUnmanaged())
+            if (isWorse && !stock.takesFromUnmanaged() && !startsAfterHandover(loss))
                 breaches.accept(new Breach(Promise.NEVER_WORSE, resource.id(), describe(loss)));
         }
+    }
+
+    /// The room is that of an instance which stays until another one has started, and the next plan starts the resource. No
+    /// migration delays that plan.
+    private boolean startsAfterHandover(Loss loss) {
+        boolean handsOver =
+                facts.primitives().stream()
+                        .anyMatch(it -> facts.isHealthy(it) && isInstanceStarted(it));
+        if (loss.harm().isStop()
+                || !handsOver
+                || facts.primitives().stream()
+                        .anyMatch(it -> !changes.all(it, Task.MIGRATE_TO).isEmpty())) return false;
+        var next = Scheduler.schedule(Simulation.after(schedule), now, Policy.CONTINUITY);
+        return !new PlannedChanges(next.graph()).all(loss.resource(), Task.START).isEmpty();
     }
 
     /// The restart after the recovery of a dependency counts last, as that of a service does.
