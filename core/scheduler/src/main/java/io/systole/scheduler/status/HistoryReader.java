@@ -147,6 +147,15 @@ final class HistoryReader {
         OnFail reaction = context.migrations().apply(resource, node, replay.strategy());
         failureHandling.handle(resource, node, reaction, replay.lastFailureAt());
         noteEffectsOfChange(resource, node, entries, inconclusive.isPresent());
+        if (unconfirmed.filter(it -> !it.isOpen()).isPresent()
+                && lacksParameters(resource, history)) activity.knownOn.remove(node.node);
+    }
+
+    /// Whether a VM needs a probe because only its monitors are on record. That is so if a failed monitor has ended just after a
+    /// clean-up. A later change of the parameters would go unnoticed.
+    private static boolean lacksParameters(Primitive resource, ResourceHistory history) {
+        return resource.isUnique()
+                && history.entries().stream().allMatch(it -> it.interval().isRecurring());
     }
 
     /// Records what a change of parameters has led to: a probe may have missed the resource, the change was kept without a
