@@ -8,6 +8,7 @@ import io.systole.model.Behavior;
 import io.systole.model.ExitCode;
 import io.systole.model.Interval;
 import io.systole.model.Role;
+import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
@@ -143,6 +144,7 @@ public final class RecurringMonitors {
                 cancelForRole(resource, operation, node, nextRole);
             return;
         }
+        if (hasConfirmedFailure(resource, node)) return;
         Action monitor = obtain(resource, operation, node, isAlreadyActive);
         var condition = assignment.of(node);
         if (!start.isRunnable() || !condition.isClean()) monitor.setRunnable(false);
@@ -181,6 +183,24 @@ public final class RecurringMonitors {
                         .flatMap(it -> it.entries().stream())
                         .filter(it -> it.interval().equals(operation.interval()))
                         .allMatch(HistoryEntry::isLastFailure);
+    }
+
+    /// Whether the resource is unmanaged, and its repeated monitors have failed. They all run on, although the history has
+    /// only the last failure. A new start of one would be taken for a new alarm.
+    private boolean hasConfirmedFailure(Primitive resource, Node node) {
+        return situation.inventory().policy().has(Behavior.RETRY_FAILED_MONITOR)
+                && !assignment.isManaged(resource)
+                && situation.histories(resource).stream()
+                        .filter(it -> it.node() == node)
+                        .flatMap(it ->
+                                it.entries().reversed().stream()
+                                        .filter(entry ->
+                                                entry.interval().isRecurring() || !entry.isProbe())
+                                        .limit(1))
+                        .anyMatch(it ->
+                                it.isLastFailure()
+                                        && it.note() instanceof StepNumber.Note.MonitorRetry retry
+                                        && retry.question() > 0);
     }
 
     /// Cancels the operation before the role changes, because it would report the new role as a failure.
