@@ -41,7 +41,7 @@ record StrayGuests(
         var activity = builder.of(vm);
         if (reports.isEmpty()
                 || !builder.inventoryBuilder.policy().has(Behavior.RESPECT_STRAY_GUESTS)
-                || !activity.managed
+                || (!activity.managed && !isOnlyHidden(activity, reports))
                 || resolvesItself(known)) return Optional.empty();
         // In the state `Unseen` the VM's host is only assumed, because the agent on the migration's
         // target can't look for the guest. So that host explains no report.
@@ -72,6 +72,11 @@ record StrayGuests(
                         reports.size() > 1 ? List.of() : toProbe(vm, stray));
         countAsRunning(vm, finding.host());
         return Optional.of(finding);
+    }
+
+    /// Whether no agent can find the guest, so that even an unmanaged VM would seem to be down.
+    private static boolean isOnlyHidden(ActivityBuilder activity, List<RunningReport> reports) {
+        return activity.active.isEmpty() && reports.stream().allMatch(it -> it.fact().isHidden());
     }
 
     /// Returns the hosts to probe next. If a probe finds the VM on a second host, the VM is stopped on both and restarted. So the
