@@ -38,6 +38,10 @@ record ArrivalOrders(
         awaitIncompleteInstance(supplier, dependant);
         if (!(dependant.resource() instanceof Primitive user) || !situation.of(user).isActive()) {
             orders.add(supplier, dependant, flags);
+            if (supplier.resource() instanceof Clone
+                    && !(dependant.resource().top() instanceof Clone))
+                for (Primitive part : dependant.resource().primitives())
+                    if (assignment.node(part).isPresent()) awaitLeavingInstances(supplier, part);
             // A group can count as started although a member has no node. So the dependant also
             // waits for each such member.
             if (supplier.resource() instanceof Group group && flags.has(OrderFlag.GATE))
