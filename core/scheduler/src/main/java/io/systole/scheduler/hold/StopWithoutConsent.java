@@ -4,6 +4,7 @@ import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.outage.Justification;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
@@ -33,9 +34,23 @@ record StopWithoutConsent(PlanReview review) implements HoldRule {
                         && review.running().canBeHeld(root)
                         && !isAnotherReplica(root, interruption.resource())
                         && review.holds().of(root).isEmpty();
+        if (isRootHeldFirst(interruption)) return Optional.empty();
         if (!holdsRoot) return hold(interruption, rootMoves).map(PlanRestrictions::by);
         var reason = new HoldReason.Spares(interruption.resource());
         return Optional.of(PlanRestrictions.by(review.running().hold(root, reason)));
+    }
+
+    /// Whether this round makes the root keep running, which may be enough to spare the resource.
+    private boolean isRootHeldFirst(Interruption interruption) {
+        Primitive root = interruption.cause().root();
+        return interruption.cause().kind() == InterruptionCause.REARRANGED
+                && root != interruption.resource()
+                && review.analysis().interruptions().stream()
+                        .anyMatch(it ->
+                                it.resource() == root
+                                        && it.cause().root() == root
+                                        && it.justification() == Justification.UNASKED
+                                        && hold(it, /* rootMoves= */ false).isPresent());
     }
 
     /// Holds the interrupted resource. Usually it is enough to keep its node (`KEEP_NODE`). If an earlier round's hold was
