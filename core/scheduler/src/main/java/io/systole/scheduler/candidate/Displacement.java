@@ -198,15 +198,32 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                         .noneMatch(it -> it.includes(instance));
     }
 
-    /// Returns the reviewed plan's holds, with the resource on the node. What runs there stays, except for the others, and what
+    /// Returns what keeps running on the node in the reviewed plan, and what is down and starts there without a partner.
+    private List<Primitive> occupants(PlanReview review) {
+        var staying =
+                review.situation().runningOn(node).stream()
+                        .filter(it -> review.running().staysOn(it, node, review.assignment()));
+        var starting =
+                review.analysis().plan().chosen().stream()
+                        .filter(it -> it.is(Task.START) && it.isOn(node))
+                        .flatMap(it -> it.primitive().stream())
+                        .filter(it ->
+                                it.isUnique()
+                                        && review.situation().isDownOrLosesNode(it)
+                                        && isFree(it, review)
+                                        && !review.running().settlesMigration(it)
+                                        && review.running().colocations(it).isEmpty());
+        return Stream.concat(staying, starting).toList();
+    }
+
+    /// Returns the reviewed plan's holds, with the resource on the node. Its occupants stay, except for the others, and what
     /// the resource needs keeps its place in that plan.
     Holds addedTo(PlanReview review) {
         var purpose = new DirectedMove.Spares(resource, /* isDown= */ true);
         var moves = new ArrayList<>(List.of(new DirectedMove(resource, node, purpose)));
 
-        for (Primitive it : review.situation().runningOn(node))
+        for (Primitive it : occupants(review))
             if (!others.contains(it)
-                    && review.running().staysOn(it, node, review.assignment())
                     && review.needs().of(it).stream()
                             .noneMatch(need -> others.stream().anyMatch(need::includes)))
                 moves.add(new DirectedMove(it, node, purpose));

@@ -52,7 +52,8 @@ public final class RoomCandidates {
                                                 || isExcluded(it, nodes, analysis)))
                         .map(Interruption::resource)
                         .toList();
-        if (crowdedOut.isEmpty()) return assignment.holds();
+        if (crowdedOut.isEmpty() || (awaitsProbes(analysis) && stopsOnlyInstances(analysis)))
+            return assignment.holds();
         // A directed move to the resource's own node keeps it there. The purpose is for `why`.
         var purpose = new DirectedMove.Spares(crowdedOut.getFirst(), /* isDown= */ true);
         var placements = new ArrayList<FixedPlacement>();
@@ -64,6 +65,20 @@ public final class RoomCandidates {
                                 || assignment.node(it).equals(Optional.of(node))))
                     placements.add(new DirectedMove(it, node, purpose));
         return assignment.holds().with(placements, /* moreBans= */ List.of());
+    }
+
+    /// Whether the plan probes for a VM in doubt. A start that it lacks may then only wait for the answer, and keeps its room.
+    private static boolean awaitsProbes(ImpactAnalysis analysis) {
+        return analysis.plan().chosen().stream()
+                .filter(it -> it.is(Task.MONITOR))
+                .flatMap(it -> it.primitive().stream())
+                .anyMatch(it -> !analysis.situation().of(it).migration().toProbe().isEmpty());
+    }
+
+    private static boolean stopsOnlyInstances(ImpactAnalysis analysis) {
+        return analysis.interruptions().stream()
+                .map(Interruption::resource)
+                .noneMatch(it -> it.isUnique() && analysis.situation().isServing(it));
     }
 
     /// Whether the resource could stay on its node, but for another that it must not run with.
@@ -113,6 +128,7 @@ public final class RoomCandidates {
 
     /// Returns the present holds, plus bans for the resources that were given room although they can't start.
     public Holds withUnusedRoomFreed(ImpactAnalysis analysis) {
+        if (awaitsProbes(analysis)) return analysis.assignment().holds();
         var situation = analysis.situation();
         var bans = new ArrayList<Holds.Ban>();
         for (Resource resource : situation.inventory().all())
