@@ -15,6 +15,8 @@ import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ArrivalMonitor;
+import io.systole.scheduler.migrationhistory.ChangeMonitor;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -91,9 +93,11 @@ public final class UnconfirmedFailureReader {
         return new UnconfirmedFailureReader(inventory, resource, node, name, history).read();
     }
 
-    /// Whether a probe has failed. A rewrite of the history drops its entry, and leaves none that has found the resource.
+    /// Whether a probe has failed, other than the check after a migration or a change. A rewrite of the history drops its entry,
+    /// and leaves none that has found the resource.
     private static boolean hasFailedProbe(List<HistoryEntry> entries) {
         return entries.stream()
+                        .filter(it -> !ArrivalMonitor.isResult(it) && !ChangeMonitor.isResult(it))
                         .anyMatch(it ->
                                 it.isProbe()
                                         && it.hasFailed()

@@ -54,8 +54,7 @@ final class NeededResources {
     /// The actions that the reviewed plan executes, by resource.
     private final Map<Primitive, List<PlannedAction>> actions = new HashMap<>();
 
-    /// The resources that the plan wants to stop, but can't. Until they are held, all that waits for their room is stuck,
-    /// and so is the arrival of another member of their group.
+    /// The resources that the plan wants to stop, but can't. Until they are held, all that waits for their room is stuck.
     private final Set<Primitive> withImpossibleStop = new LinkedHashSet<>();
 
     private final Map<Primitive, Hold> newHolds = new LinkedHashMap<>();
@@ -76,17 +75,6 @@ final class NeededResources {
             action.primitive()
                     .ifPresent(
                             it -> actions.computeIfAbsent(it, _ -> new ArrayList<>()).add(action));
-        for (Resource resource : situation.inventory().topLevel())
-            if (resource instanceof Group group
-                    && group.members().stream().anyMatch(this::cannotArrive))
-                group.members().stream()
-                        .filter(it -> !isPlanned(it, Task.STOP))
-                        .forEach(withImpossibleStop::add);
-    }
-
-    /// Whether the plan leaves the member's migration half done.
-    private boolean cannotArrive(Primitive member) {
-        return situation.of(member).halfDone().isPresent() && !isPlanned(member, Task.MIGRATE_FROM);
     }
 
     /// Returns the restrictions that this round has found so far, with the holds of this class added.
