@@ -125,16 +125,18 @@ final class ReplanningLoop {
         best = withSkippedMoves(best);
         best = withOthersDisplaced(best, room);
         best = withPacemakersPlacement(best, first);
-        return withUnusedRoomFreed(best, room); }
+        return withUnusedRoomFreed(best, room);
+    }
 
-/// Takes the room from the resources that can't start. That may pay only once they have displaced others, because their
-/// dependencies get the room first.
-private Result withUnusedRoomFreed(Result best, RoomCandidates room) {
-if (best.plan().cost().avoidableLosses().isEmpty()) return best;
-Holds holds = room.withUnusedRoomFreed(best.plan().analysis());
-if (holds.equals(best.plan().holds())) return best;
-Result freed = planCandidate(holds);
-return best.orCheaper(freed).orCheaper(withOthersDisplaced(freed, room)); }
+    /// Takes the room from the resources that can't start. That may pay only once they have displaced others, because their
+    /// dependencies get the room first.
+    private Result withUnusedRoomFreed(Result best, RoomCandidates room) {
+        if (best.plan().cost().avoidableLosses().isEmpty()) return best;
+        Holds holds = room.withUnusedRoomFreed(best.plan().analysis());
+        if (holds.equals(best.plan().holds())) return best;
+        Result freed = planCandidate(holds);
+        return best.orCheaper(freed).orCheaper(withOthersDisplaced(freed, room));
+    }
 
     /// Finds room for one resource after another, the greatest loss first.
     private Result withOthersDisplaced(Result bestSoFar, RoomCandidates room) {
