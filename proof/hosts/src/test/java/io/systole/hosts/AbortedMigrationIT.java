@@ -189,6 +189,7 @@ class AbortedMigrationIT {
         cluster.move("big", to);
         until("big is being copied", () -> SlowMigration.leaves(from));
         int cuts = to.powerCuts().size();
+        int boots = cluster.boots("big");
         Instant unplugged = Instant.now();
         to.unplug();
         cluster.clearConstraints();
@@ -200,9 +201,15 @@ class AbortedMigrationIT {
         String ended = "grep 'live migration to .* failed: 143' /var/log/pacemaker/pacemaker.log";
         assertTrue(from.attempt(ended).succeeded(), "virsh was ended");
         assertEquals(from.name(), cluster.where("big"));
+        assertEquals(boots, cluster.boots("big"));
+        // Without quorum the target may stop its incomplete copy before it is fenced.
         assertEquals(
                 List.of(),
-                watch.interruptionsOfGuests().stream().filter(it -> it.contains("big")).toList());
+                watch.interruptionsOfGuests().stream()
+                        .filter(it ->
+                                it.contains("big")
+                                        && !it.startsWith("big was stopped on " + to.name()))
+                        .toList());
     }
 
     private static List<Integer> results(ServiceWatch watch, String action) {
