@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /// Holds a VM that a plan would stop, because of a dependency, while the VM's migration is half done. The VM already runs on the
 /// target, so a stop on the source would only make the cluster lose track of the VM. The migration is finished first, and the
-/// next transition deals with the dependency.
+/// next transition deals with the dependency. Also holds a VM whose arrival a plan would leave out.
 record StopBeforeArrival(PlanReview review) implements HoldRule {
     /// Holds the VMs whose migration the plan leaves half done, because their orderings tie them to a blocked resource. This is
     /// one of the phases of [HoldPlanner].

@@ -151,8 +151,8 @@ final class HistoryReader {
                 && lacksParameters(resource, history)) activity.knownOn.remove(node.node);
     }
 
-    /// Whether a VM needs a probe because only its monitors are on record. That is so if a failed monitor has ended just after a
-    /// clean-up. A later change of the parameters would go unnoticed.
+    /// Whether the resource needs a probe because only its monitors are on record. That is so if a failed monitor has ended just
+    /// after a clean-up. A later change of the parameters would go unnoticed.
     private static boolean lacksParameters(Primitive resource, ResourceHistory history) {
         return resource.isUnique()
                 && history.entries().stream().allMatch(it -> it.interval().isRecurring());
