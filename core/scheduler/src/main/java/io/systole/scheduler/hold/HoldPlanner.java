@@ -32,7 +32,7 @@ public final class HoldPlanner {
                     HoldPhase.ifNothingIsNew(NeededResources::extend),
                     HoldPhase.ifNothingIsNew(DeadlockResolver::extend),
                     HoldPhase.ifNothingIsNew(BannedStarts::extend),
-                    HoldPhase.ifNothingIsNew(StopBeforeArrival::extend),
+                    HoldPhase.ifNothingIsNew(StuckArrivals::extend),
                     // The consequences of the holds.
                     ColocatedHolds::extend,
                     PlacementBans::extend);
