@@ -3,6 +3,7 @@ package io.systole.control.migration;
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.HistoryOrder;
 import io.systole.cib.status.RecordedPresence;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.cib.status.TransitionKey;
@@ -10,7 +11,6 @@ import io.systole.control.edit.CibValues;
 import io.systole.model.ExitCode;
 import io.systole.model.Task;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,8 +76,7 @@ final class AbortForecast {
     }
 
     private static boolean endsWithFailedStop(Element history) {
-        return ResourceHistory.of(history).entries().stream()
-                .max(Comparator.comparingLong(HistoryEntry::callId))
+        return HistoryOrder.newest(ResourceHistory.of(history).entries(), _ -> true)
                 .filter(it -> it.task().equals(Task.STOP) && it.hasFailed())
                 .isPresent();
     }
