@@ -241,6 +241,11 @@ public record ClusterView(
         if (active.isEmpty())
             for (PrimitiveState state : there)
                 if (state.failed() && !state.managed()) remaining.add(unrecovered(state.id()));
+        // After a failed migration, an unmanaged VM may run where its agent can't see it.
+        if (remaining.isEmpty())
+            for (PrimitiveState state : there)
+                if (state.migratable() && !state.managed())
+                    remaining.add(explainStay(state.id(), host, there));
         List<String> exhausted =
                 there.stream()
                         .filter(PrimitiveState::hasUsedUpAttempts)
