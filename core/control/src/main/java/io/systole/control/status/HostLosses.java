@@ -1,5 +1,8 @@
 package io.systole.control.status;
 
+import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
+import io.systole.cib.status.HistoryEntry;
 import io.systole.control.edit.CibValues;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.quorum.Votes;
@@ -152,7 +155,11 @@ final class HostLosses {
                         : Reach.FIRST_TRANSITION;
         var simulation =
                 LossSimulation.of(
-                        host, snapshot.scheduleWithout(host), snapshot.observe(), promoted, reach);
+                        host,
+                        beforeLoss(host, reach).scheduleWithout(host),
+                        snapshot.observe(),
+                        promoted,
+                        reach);
         var lost = new HashSet<>(simulation.down());
         // As a last resort, the scheduler starts a VM on an unfit host, which lacks its disk or
         // bridge. That start would fail, so the VM counts as lost.
@@ -175,6 +182,23 @@ final class HostLosses {
                 ? new HostLoss.Survived(host)
                 : new HostLoss.NoPrimary(
                         host, simulation.unpromoted().stream().map(Unpromoted::resource).toList());
+    }
+
+    /// Returns the state from which the recovery is planned. A new DC rewrites all histories, so that some VMs can't move until
+    /// they are probed. Where capacity counts, that changes who gets the room.
+    private Snapshot beforeLoss(NodeName host, Reach reach) {
+        Element document = snapshot.document();
+        boolean matters =
+                reach == Reach.UNTIL_AT_REST
+                        && CibValues.dc(document).equals(Optional.of(host))
+                        && snapshot.observe().countsCapacity();
+        return matters
+                ? snapshot.with(
+                        TreeEdit.each(
+                                document,
+                                it -> it.is("lrm_rsc_op"),
+                                it -> it.with("crm-debug-origin", HistoryEntry.REWRITTEN)))
+                : snapshot;
     }
 
     /// Whether any VM is migrating. Between two steps of its migration a VM is shown as running, but its migration state

@@ -15,10 +15,7 @@ public record MemoryShortage(NodeName host, long wanted, long free) {
 
     /// Whether the scheduler itself keeps hosts from being overfilled.
     public static boolean isPrevented(Snapshot cluster) {
-        return cluster.observe()
-                .option("placement-strategy")
-                .filter(strategy -> !strategy.equals("default"))
-                .isPresent();
+        return cluster.observe().countsCapacity();
     }
 
     public static boolean isKnown(List<HostStatus> hosts, List<PlacedResource> vms) {

@@ -137,8 +137,7 @@ public final class VmResources {
 
     /// Returns whether the cluster uses utilization: a placement strategy is set, or a host declares a capacity.
     private boolean usesUtilization() {
-        return !cluster.observe().option("placement-strategy").orElse("default").equals("default")
-                || capacities().findAny().isPresent();
+        return cluster.observe().countsCapacity() || capacities().findAny().isPresent();
     }
 
     private Stream<String> capacities() {

@@ -13,6 +13,7 @@ import io.systole.scheduler.hostfact.StrayGuest;
 import io.systole.scheduler.hostfact.UnfitHosts;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.ClusterOptions;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OperationOptions;
@@ -302,6 +303,12 @@ public final class Observation {
 
     public boolean isFencingEnabled() {
         return situation.inventory().options().fencingEnabled();
+    }
+
+    /// Whether `placement-strategy` makes the scheduler respect the capacity of the nodes.
+    public boolean countsCapacity() {
+        return situation.inventory().options().placement()
+                != ClusterOptions.PlacementStrategy.DEFAULT;
     }
 
     /// Whether the whole cluster is in maintenance mode, so that it only observes.

@@ -139,6 +139,8 @@ public final class Probes {
                 Long.toString(migration.plus(timeout(vm, Task.MONITOR, node)).toMillis()));
         // Recorded as pending, the probe would replace the only history entry that shows the VM.
         probe.setMeta("record-pending", "false");
+        // After a stop the probe would miss the VM, which counts as a failure.
+        draft.order(side(probe), side(vm, Task.STOP), OrderFlag.PLAIN);
     }
 
     private Duration timeout(Primitive vm, Task task, Node node) {
