@@ -89,12 +89,13 @@ public final class DeadlockDetector {
         return action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
     }
 
-    /// Returns all actions of the resource that this `migrate_to` or `migrate_from` moves, except its monitors.
+    /// Returns all actions of the resource that this `migrate_to` or `migrate_from` moves, except its monitors and the
+    /// clearing of a false alarm.
     private List<PlannedAction> actionsOfMigration(PlannedAction half) {
         return plan.chosen().stream()
                 .filter(action -> action.primitive().isPresent())
                 .filter(action -> action.primitive().equals(half.primitive()))
-                .filter(action -> !action.is(Task.MONITOR))
+                .filter(action -> !action.is(Task.MONITOR) && !action.is(Task.CLEAR_FAILCOUNT))
                 .toList();
     }
 
