@@ -33,9 +33,15 @@ record ArrivalOrders(
     /// Adds the orders for one dependant. A dependant that does not run yet waits for the whole supplier, because that
     /// interrupts nothing. A running dependant waits only for the instances on its target.
     void add(Ordering.Pair pair, Event supplier, Event dependant) {
+        awaitUsedInstances(pair, supplier, dependant);
+        // This comes last, because its weak orders would hide stronger ones between the same
+        // actions.
+        awaitIncompleteInstance(supplier, dependant);
+    }
+
+    private void awaitUsedInstances(Ordering.Pair pair, Event supplier, Event dependant) {
         OrderFlags flags =
                 EventOrders.withYield(ConstraintOrders.flags(pair.force(), supplier.task()), pair);
-        awaitIncompleteInstance(supplier, dependant);
         if (!(dependant.resource() instanceof Primitive user) || !situation.of(user).isActive()) {
             orders.add(supplier, dependant, flags);
             if (supplier.resource() instanceof Clone

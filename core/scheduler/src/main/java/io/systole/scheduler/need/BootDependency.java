@@ -52,7 +52,11 @@ public record BootDependency(List<Resource> members, int minimum) {
         boolean isRedundant =
                 members.size() > minimum || members.stream().anyMatch(Clone.class::isInstance);
         if (!isRedundant) return primitives();
-        Predicate<Primitive> serves = it -> situation.isServing(it) && !isSought(it, situation);
+        Predicate<Primitive> serves =
+                it ->
+                        situation.isServing(it)
+                                && !isSought(it, situation)
+                                && !situation.followsFailedMember(it);
         return isUpWith(serves)
                 ? List.of()
                 : primitives().stream().filter(serves.negate()).toList();

@@ -3,8 +3,6 @@ package io.systole.scheduler.replanning;
 import io.systole.model.Role;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.Constraints;
-import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -34,22 +32,11 @@ public record RunningResources(Situation situation, Constraints constraints) {
         ResourceActivity activity = situation.of(resource);
         boolean isSomewhere = activity.active().size() == 1 || activity.halfDone().isPresent();
         if (!isSomewhere || activity.failed() || isInContainer(resource)) return false;
-        if (followsFailedMember(resource)) return false;
+        if (situation.followsFailedMember(resource)) return false;
         if (!activity.managed() || activity.blocked() || constraints.isFrozen(resource))
             return false;
 
         return situation.of(node(resource)).isClean();
-    }
-
-    /// Whether the resource comes after a failed member of a cloned group. Such an instance is recovered as a whole, and
-    /// holding its later members would tear it apart.
-    private boolean followsFailedMember(Primitive resource) {
-        return resource.top() instanceof Clone
-                && resource.parent().orElse(null) instanceof Group group
-                && group.isOrdered()
-                && group.members().stream()
-                        .takeWhile(it -> it != resource)
-                        .anyMatch(it -> situation.of(it).failed() && !situation.of(it).blocked());
     }
 
     /// Whether the resource lacks quorum or its ticket. The partition or site that has it may start the resource at any

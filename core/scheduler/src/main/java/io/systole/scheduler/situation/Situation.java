@@ -7,6 +7,8 @@ import io.systole.model.Behavior;
 import io.systole.model.Policy;
 import io.systole.scheduler.alarm.SuspectedCrash;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -141,6 +143,16 @@ public interface Situation {
         return activity.isActive()
                 && !activity.failed()
                 && activity.active().stream().allMatch(node -> of(node).isReachable());
+    }
+
+    /// Whether the resource comes after a failed member of a cloned group. Such an instance is recovered as a whole.
+    default boolean followsFailedMember(Primitive resource) {
+        return resource.top() instanceof Clone
+                && resource.parent().orElse(null) instanceof Group group
+                && group.isOrdered()
+                && group.members().stream()
+                        .takeWhile(it -> it != resource)
+                        .anyMatch(it -> of(it).failed() && !of(it).blocked());
     }
 
     /// Whether the resource is down, or will be unless it leaves a node that shuts down.
