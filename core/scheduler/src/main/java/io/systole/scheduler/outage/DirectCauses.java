@@ -6,6 +6,7 @@ import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.constraint.TicketEffect;
 import io.systole.scheduler.drift.Difference;
 import io.systole.scheduler.drift.Drift;
+import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
@@ -139,7 +140,8 @@ final class DirectCauses {
         boolean isActiveTwice =
                 activeNodes > 1 && activity.halfDone().isEmpty() && !activity.isLocationUncertain();
         if (isActiveTwice) return Optional.of(InterruptionCause.ACTIVE_TWICE);
-        if (resource.isRemoved()) return Optional.of(InterruptionCause.REMOVED);
+        if (resource.isRemoved() && !isOutnumberedByFailure(resource))
+            return Optional.of(InterruptionCause.REMOVED);
         if (resource.targetRole() == Role.STOPPED) return Optional.of(InterruptionCause.DISABLED);
         if (situation.inventory().options().stopAll())
             return Optional.of(InterruptionCause.STOP_ALL);
@@ -157,6 +159,14 @@ final class DirectCauses {
         return activity.startPending()
                 ? Optional.of(InterruptionCause.START_UNFINISHED)
                 : Optional.empty();
+    }
+
+    /// Whether an instance may be beyond `clone-max` only because a failed probe counts as another. No one has asked for its stop.
+    private boolean isOutnumberedByFailure(Primitive instance) {
+        return instance.top() instanceof Clone clone
+                && !clone.isUnique()
+                && clone.primitives().stream()
+                        .anyMatch(it -> !it.isRemoved() && situation.of(it).failed());
     }
 
     /// Whether the resource gets no node, because one of a higher priority takes its place.
