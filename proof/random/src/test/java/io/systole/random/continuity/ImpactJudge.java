@@ -103,7 +103,9 @@ final class ImpactJudge {
             return Optional.of(Necessity.NODE_LEAVES);
         if (allowsInterruption(resource)) return Optional.of(Necessity.ALLOWED);
         var dependency = dependency(resource);
-        if (isOutranked(resource, home)) return Optional.of(Necessity.OUTRANKED);
+        boolean restartsInPlace = place(resource).equals(Optional.of(home.name().value()));
+        if (!restartsInPlace && isOutranked(resource, home))
+            return Optional.of(Necessity.OUTRANKED);
         if (dependency.isPresent()) return dependency;
         if (hasLostPromoted(resource)) return Optional.of(Necessity.DEPENDENCY_GONE);
         if (hasLostPartner(resource)) return Optional.of(Necessity.PARTNER_GONE);

@@ -220,7 +220,11 @@ record PacemakerComparison(
         return activity.managed()
                 && !activity.blocked()
                 && !activity.isLocationUncertain()
-                && !judge.awaitsDependant(resource);
+                && !judge.awaitsDependant(resource)
+                && activity.active().stream()
+                        .noneMatch(it ->
+                                facts.situation().of(it).isBeingEvacuated()
+                                        && changes.fencing(it).isEmpty());
     }
 
     private Optional<Harm> theirHarm(Primitive resource, StockPlan stock) {

@@ -130,7 +130,12 @@ final class StockPlan {
         if (!targets.isEmpty()
                 && new ResourceDependencies(facts).of(resource).stream().anyMatch(this::endsUnmet))
             return true;
-        if (isMigrating || isInDoubt(resource))
+        if (facts.isHealthy(resource)
+                && !includes(resource, Task.STOP)
+                && new ResourceDependencies(facts)
+                        .of(resource).stream().anyMatch(it -> breaks(it) && endsUnmet(it)))
+            return true;
+        if (isMigrating || isInDoubt(resource) || awaitsFitHost(resource))
             return includes(resource, Task.STOP) || !targets.isEmpty();
         return targets.stream().anyMatch(activity.unfit()::exclude)
                 || targets.stream().anyMatch(it -> lacksPartner(resource, it))
@@ -138,6 +143,16 @@ final class StockPlan {
                         && activity.migrations().avoided().stream()
                                 .anyMatch(it -> targets.contains(it.target())))
                 || (!targets.isEmpty() && isKeptByOnDrain(resource));
+    }
+
+    /// Its host shuts down, and all others report that they can't run it.
+    private boolean awaitsFitHost(Primitive resource) {
+        var situation = facts.situation();
+        return facts.of(resource).unfit().areExcluded()
+                && facts.home(resource).filter(it -> situation.of(it).shuttingDown()).isPresent()
+                && situation.inventory().nodes().stream()
+                        .filter(it -> situation.of(it).isUsable())
+                        .allMatch(facts.of(resource).unfit()::exclude);
     }
 
     private boolean isTakenForFailed(Primitive resource) {
@@ -167,14 +182,22 @@ final class StockPlan {
                                             && !facts.of(partner).active().contains(target);
                             case Clone clone ->
                                     clone.primitives().stream()
-                                            .anyMatch(part ->
-                                                    facts.isHealthy(part)
-                                                            && facts.of(part)
-                                                                    .active()
-                                                                    .contains(target)
-                                                            && interrupts(part, target));
+                                            .anyMatch(part -> !endsOn(part, target));
                             default -> false;
                         });
+    }
+
+    /// Whether an instance of this part of a clone keeps running on the node, or starts there.
+    private boolean endsOn(Primitive part, Node node) {
+        List<Primitive> there =
+                part.top().primitives().stream()
+                        .filter(it ->
+                                it.baseId().equals(part.baseId())
+                                        && facts.of(it).active().contains(node))
+                        .toList();
+        return there.isEmpty()
+                ? stepsOf(part, Task.START).anyMatch(it -> PlannedChanges.isOn(it, node))
+                : there.stream().noneMatch(it -> facts.isHealthy(it) && interrupts(it, node));
     }
 
     /// The members of a group wait for one that is being looked for.
