@@ -3,11 +3,13 @@ package io.systole.scheduler;
 import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.scheduler.graph.GraphWriter;
+import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.outage.PlanCost;
 import io.systole.scheduler.outage.PlanFaults;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
@@ -80,6 +82,15 @@ final class CandidatePlan {
     UrgentActions urgent() {
         if (urgent == null) urgent = new UrgentActions(analysis, feasible().plan());
         return urgent;
+    }
+
+    /// Whether a resource is held to spare another that a shutdown leaves without a node all the same.
+    boolean hasFutileHold() {
+        return holds().inPlace().stream()
+                .anyMatch(it ->
+                        it.reason() instanceof HoldReason.Spares(Primitive other)
+                                && analysis.situation().isDownOrLosesNode(other)
+                                && analysis.assignment().node(other).isEmpty());
     }
 
     PlanCost cost() {

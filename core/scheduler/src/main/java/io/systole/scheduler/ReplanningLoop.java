@@ -118,24 +118,26 @@ final class ReplanningLoop {
     private Result cheapestFrom(Holds initial) {
         CandidatePlan first = planning.apply(initial);
         var room = new RoomCandidates(holdPlanner);
-        Result best = planCandidate(first);
-        best = tryAlternative(best, room::withRoomKept);
+        Result plain = planCandidate(first);
+        Result best = tryAlternative(plain, room::withRoomKept);
         best = tryAlternative(best, room::withPromotionNearRoom);
         best = tryAlternative(best, room::withRoomForStopped);
         best = withSkippedMoves(best);
         best = withOthersDisplaced(best, room);
         best = withPacemakersPlacement(best, first);
-        return withUnusedRoomFreed(best, room);
+        Result freed = withUnusedRoomFreed(best, room);
+        // An alternative may have given the unused room to a less important resource.
+        return best.equals(plain) || freed.plan().cost().avoidableLosses().isEmpty()
+                ? freed
+                : freed.orCheaper(withUnusedRoomFreed(plain, room));
     }
 
     /// Takes the room from the resources that can't start. That may pay only once they have displaced others, because their
     /// dependencies get the room first.
     private Result withUnusedRoomFreed(Result best, RoomCandidates room) {
-        if (best.plan().cost().avoidableLosses().isEmpty()) return best;
-        Holds holds = room.withUnusedRoomFreed(best.plan().analysis());
-        if (holds.equals(best.plan().holds())) return best;
-        Result freed = planCandidate(holds);
-        return best.orCheaper(freed).orCheaper(withOthersDisplaced(freed, room));
+        return alternative(best, room::withUnusedRoomFreed)
+                .map(freed -> best.orCheaper(freed).orCheaper(withOthersDisplaced(freed, room)))
+                .orElse(best);
     }
 
     /// Finds room for one resource after another, the greatest loss first.
@@ -226,12 +228,16 @@ final class ReplanningLoop {
         return best;
     }
 
-    /// Plans a candidate from the holds that `candidate` proposes, if the best plan has an avoidable loss. Returns the
-    /// cheaper plan.
     private Result tryAlternative(Result best, Function<ImpactAnalysis, Holds> candidate) {
-        if (best.plan().cost().avoidableLosses().isEmpty()) return best;
-        Holds initial = candidate.apply(best.plan().analysis());
-        return initial.equals(best.plan().holds()) ? best : best.orCheaper(planCandidate(initial));
+        return alternative(best, candidate).map(best::orCheaper).orElse(best);
+    }
+
+    /// Plans a candidate from the holds that `candidate` proposes, if they are new and the best plan has an avoidable loss.
+    private Optional<Result> alternative(Result best, Function<ImpactAnalysis, Holds> candidate) {
+        if (best.plan().cost().avoidableLosses().isEmpty()) return Optional.empty();
+        return Optional.of(candidate.apply(best.plan().analysis()))
+                .filter(it -> !it.equals(best.plan().holds()))
+                .map(this::planCandidate);
     }
 
     /// Tries the moves that were skipped as mere preferences, because they may let a stopped resource run. If all of the moves
@@ -278,7 +284,7 @@ final class ReplanningLoop {
                 .orElse(held);
     }
 
-    /// Adds holds until there are no more, and returns the last plan. If that plan has actions that could never begin, and the
+    /// Adds holds until there are no more, and returns the last plan. If that plan has a futile hold or actions that could never begin, and the
     /// plan of an earlier round costs less, returns the earlier plan.
     private Result runRounds(CandidatePlan first) {
         var plans = new ArrayList<>(List.of(first));
@@ -289,7 +295,7 @@ final class ReplanningLoop {
         }
         CandidatePlan last = plans.removeLast();
         var best = new Result(last, !more.equals(last.holds()));
-        if (!plans.isEmpty() && !last.analysis().stuckActions().isEmpty())
+        if (!plans.isEmpty() && (!last.analysis().stuckActions().isEmpty() || last.hasFutileHold()))
             for (CandidatePlan earlier : plans.reversed())
                 best = best.orCheaper(new Result(earlier, best.isCutShort()));
         return best;

@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// A way to find room for a resource that is down, or whose host shuts down: others give up their room on one node. These are
@@ -175,7 +176,7 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
             Node node,
             boolean sparesDependant,
             PlanReview review) {
-        if (!other.isUnique()) return isIdle(other, node, review);
+        if (!other.isUnique()) return isIdle(other, node, review) && !isLastInUse(other, review);
         if (other.top().priority() < resource.top().priority()) return true;
         if (!review.running().isHealthy(other))
             return sparesDependant
@@ -196,6 +197,18 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                         .filter(it -> it.top() != instance.top())
                         .flatMap(it -> review.needs().of(it).stream())
                         .noneMatch(it -> it.includes(instance));
+    }
+
+    /// Whether a running resource, on any node, would lose its dependency with this instance.
+    private static boolean isLastInUse(Primitive instance, PlanReview review) {
+        Predicate<Primitive> isPlaced = it -> review.assignment().node(it).isPresent();
+        return review.situation().inventory().nodes().stream()
+                .flatMap(it -> review.situation().runningOn(it).stream())
+                .filter(it -> it.top() != instance.top() && review.running().isHealthy(it))
+                .flatMap(it -> review.needs().bootDependenciesOf(it).stream())
+                .anyMatch(it ->
+                        it.isUpWith(isPlaced)
+                                && !it.isUpWith(isPlaced.and(other -> other != instance)));
     }
 
     /// Returns what keeps running on the node in the reviewed plan, and what is down and starts there without a partner.

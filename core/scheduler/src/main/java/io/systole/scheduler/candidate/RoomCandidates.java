@@ -36,7 +36,8 @@ public final class RoomCandidates {
                 .with(new RoomByMigration(review, nodes).forStopped(), /* moreBans= */ List.of());
     }
 
-    /// Returns the present holds. If a service would be stopped because others take its room or exclude it, adds fixed placements that
+    /// Returns the present holds. If others take the room of a service or exclude it, so that it stops or its move interrupts a VM,
+    /// adds fixed placements that
     /// keep the service on its node, and likewise every resource that the plan does not move. Resources whose node is
     /// decided by an unfinished migration are left alone.
     public Holds withRoomKept(ImpactAnalysis analysis) {
@@ -47,7 +48,7 @@ public final class RoomCandidates {
         List<Primitive> crowdedOut =
                 analysis.interruptions().stream()
                         .filter(it ->
-                                it.hasNoPlace()
+                                (it.hasNoPlace() || interruptsVm(it.resource(), analysis))
                                         && (nodes.lacksOnlyRoom(it.resource(), it.from())
                                                 || isExcluded(it, nodes, analysis)))
                         .map(Interruption::resource)
@@ -65,6 +66,14 @@ public final class RoomCandidates {
                                 || assignment.node(it).equals(Optional.of(node))))
                     placements.add(new DirectedMove(it, node, purpose));
         return assignment.holds().with(placements, /* moreBans= */ List.of());
+    }
+
+    private static boolean interruptsVm(Primitive root, ImpactAnalysis analysis) {
+        return analysis.interruptions().stream()
+                .anyMatch(it ->
+                        it.resource().isMigratable()
+                                && it.cause().root() == root
+                                && !it.cause().kind().isForced());
     }
 
     /// Whether the plan probes for a VM in doubt. A start that it lacks may then only wait for the answer, and keeps its room.

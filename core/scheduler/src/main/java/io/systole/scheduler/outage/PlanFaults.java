@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// @param stranded   resources that don't leave a node which shuts down
 /// @param undrained  resources that don't leave a drained node
 /// @param overfilled nodes with more than their capacity
-/// @param misplaced  resources that are placed against a mandatory colocation, or migrate to a host that can't run them
+/// @param misplaced  resources that are placed against a mandatory colocation, or go to a host that can't run them
 /// @param conflicts  starts and migrations that reach a node before other resources have made way ([ArrivalConflicts])
 /// @param stuck      actions that could never begin
 public record PlanFaults(
@@ -44,7 +44,7 @@ public record PlanFaults(
                 countStaying(analysis, NodeCondition::shuttingDown),
                 countStaying(analysis, NodeCondition::isDrained),
                 overfilled(analysis),
-                misplaced(analysis) + unfitArrivals(analysis),
+                misplaced(analysis) + unfitArrivals(analysis) + bannedArrivals(analysis),
                 new ArrivalConflicts(analysis).find().size(),
                 stuck);
     }
@@ -143,6 +143,15 @@ public record PlanFaults(
                         .filter(it ->
                                 rule.primaryRole() != Role.PROMOTED || it.role() == Role.PROMOTED)
                         .noneMatch(it -> it.active().contains(home));
+    }
+
+    /// Counts the resources that a fixed placement starts on a node, or migrates to it, although a later round has banned it.
+    private static long bannedArrivals(ImpactAnalysis analysis) {
+        return analysis.assignment().holds().bans().stream()
+                .filter(ban ->
+                        analysis.chosen(ban.resource()).stream()
+                                .anyMatch(it -> it.is(Task.START) && it.isOn(ban.node())))
+                .count();
     }
 
     private static long unfitArrivals(ImpactAnalysis analysis) {

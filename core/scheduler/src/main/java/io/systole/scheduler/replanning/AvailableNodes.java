@@ -1,7 +1,9 @@
 package io.systole.scheduler.replanning;
 
 import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -49,7 +51,12 @@ public final class AvailableNodes {
     /// Whether the resource could run on the node if there were room.
     public boolean lacksOnlyRoom(Primitive resource, Node node) {
         if (!isSuitable(resource, node)) return false;
-        boolean lacksRoom = false;
+        // The members of a cloned group keep no scores from their failed attempt to stay.
+        boolean lacksRoom =
+                resource.top() instanceof Clone
+                        && resource.parent().orElseThrow() instanceof Group
+                        && assignment.node(resource).isEmpty()
+                        && !hasRoom(resource, node);
         for (var contribution : assignment.scores(resource).contributions(node)) {
             if (contribution.cause() == Cause.CAPACITY) lacksRoom = true;
             else if (contribution.amount().isNegative()) return false;
