@@ -171,18 +171,21 @@ final class NeededResources {
                 .stream();
     }
 
-    /// Returns the instances that a dependant on the node needs: those on that node, if there are any. Otherwise any
+    /// Returns the instances that a dependant on the node needs: those on that node. If none works there, any
     /// instance would do. One is then returned only if all would go down: the last healthy one, preferably on a node that
     /// does not shut down.
     private Stream<Primitive> inUse(List<Primitive> instances, Node node, Need need) {
         var used = serving.among(instances, List.of(node));
-        if (used.isLocal()) return used.instances().stream();
-        if (!instances.stream().allMatch(it -> goesDown(it, need.promoted())))
-            return Stream.empty();
-        return instances.reversed().stream()
-                .filter(review.running()::isHealthy)
-                .sorted(comparing(this::isOnNodeShuttingDown))
-                .limit(1);
+        List<Primitive> local = used.isLocal() ? used.instances() : List.of();
+        if (local.stream().anyMatch(it -> !situation.of(it).failed())
+                || !instances.stream().allMatch(it -> goesDown(it, need.promoted())))
+            return local.stream();
+        return Stream.concat(
+                local.stream(),
+                instances.reversed().stream()
+                        .filter(review.running()::isHealthy)
+                        .sorted(comparing(this::isOnNodeShuttingDown))
+                        .limit(1));
     }
 
     /// Returns the resources to hold so that the ordering's minimum stays up. Returns none if more than the minimum run after the
