@@ -37,9 +37,8 @@ public final class RoomCandidates {
     }
 
     /// Returns the present holds. If others take the room of a service or exclude it, so that it stops or its move interrupts a VM,
-    /// adds fixed placements that
-    /// keep the service on its node, and likewise every resource that the plan does not move. Resources whose node is
-    /// decided by an unfinished migration are left alone.
+    /// adds fixed placements that keep the service on its node, and likewise every resource that the plan does not move. Resources
+    /// whose node is decided by an unfinished migration are left alone.
     public Holds withRoomKept(ImpactAnalysis analysis) {
         var assignment = analysis.assignment();
         var review = planner.review(analysis);
