@@ -60,8 +60,7 @@ async function fetchAnswer(entry, path, body) {
     entry.asked = performance.now();
     entry.isAsking = true;
     try {
-        const time = encodeURIComponent(new Date(at).toISOString());
-        const {value, tag} = await callWithTag(body === undefined ? 'GET' : 'POST', path.replace('{now}', time), body);
+        const {value, tag} = await callWithTag(body === undefined ? 'GET' : 'POST', withTime(path, at), body);
         entry.answer = {value, problem: null, at, tag};
     } catch (refusal) {
         if (!(refusal instanceof Refusal)) throw refusal;
@@ -73,6 +72,19 @@ async function fetchAnswer(entry, path, body) {
     entry.isAsking = false;
     forgetUnused();
     draw();
+}
+
+/**
+ * Replaces `{now}`. The page's clock may lag behind the cluster's, but a period must end after its beginning.
+ *
+ * @param {string} path
+ * @param {number} at the cluster's time, in milliseconds
+ * @return {string}
+ */
+function withTime(path, at) {
+    const from = new URLSearchParams(path.split('?')[1] ?? '').get('from');
+    const time = from ? Math.max(at, Date.parse(from) + 1000) : at;
+    return path.replace('{now}', encodeURIComponent(new Date(time).toISOString()));
 }
 
 /**

@@ -59,7 +59,8 @@ record Chromium(Playwright playwright, Browser browser) implements AutoCloseable
         page.onConsoleMessage(message -> {
             // These are answers, which the page shows.
             boolean isAnswer = message.text().matches(".*status of (401|409).*");
-            if (message.type().equals("error") && !isAnswer) errors.add(message.text());
+            if (message.type().equals("error") && !isAnswer)
+                errors.add(message.text() + " at " + message.location());
         });
         page.setDefaultTimeout(PATIENCE_MILLIS);
         PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
