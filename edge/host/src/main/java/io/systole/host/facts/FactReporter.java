@@ -35,6 +35,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// A task of `systoled` that publishes [HostFact]s for the scheduler: the VMs that this host can't run (*defects*), its
 /// stray guests, the domains that are absent or in doubt, and its backups and block jobs.
@@ -243,6 +244,9 @@ public final class FactReporter {
             List<String> running, List<PrecheckResult> findings, Instant at) {
         if (!running.equals(guests)) {
             if (!running.containsAll(guests)) domainSchedule.skipPause();
+            // The crash of a new VM can be reported only once its files have given the domain's
+            // name.
+            if (!knownVms().containsAll(running)) fileSchedule.request();
             guests = running;
             domainSchedule.expectChanges(at);
             wakeUp.release();
@@ -253,6 +257,10 @@ public final class FactReporter {
         publishesJobs = now.policy() == Policy.CONTINUITY;
         // Until the first check, the CIB has the facts of the former run of the daemon.
         if (hasCheckedFiles) publish(now);
+    }
+
+    private Set<String> knownVms() {
+        return defects.names().keySet().stream().map(Guest::resource).collect(Collectors.toSet());
     }
 
     // ---- The report.

@@ -1,6 +1,7 @@
 package io.systole.host.facts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
@@ -151,6 +152,21 @@ class FactReporterTest implements TaskStatus {
         domains = listed(State.RUNNING);
         inspect("web");
         assertEquals("", inCib);
+    }
+
+    @Test
+    void theGuestOfANewVmHasItsFilesCheckedAtOnce() {
+        reporter.checked(snapshot(), List.of(), Map.of());
+        pass(1);
+        assertFalse(reporter.isCheckDue(snapshot()));
+        inspect("web");
+        assertTrue(reporter.isCheckDue(snapshot()));
+
+        check(DEFINED);
+        reporter.isCheckDue(snapshot()); // Takes the turn for the first sight of the DC.
+        inspect();
+        inspect("web");
+        assertFalse(reporter.isCheckDue(snapshot()), "a known guest needs no check");
     }
 
     @Test
