@@ -103,6 +103,7 @@ final class ImpactJudge {
             return Optional.of(Necessity.NODE_LEAVES);
         if (allowsInterruption(resource)) return Optional.of(Necessity.ALLOWED);
         var dependency = dependency(resource);
+        // Such a restart frees no room, so it needs another reason.
         boolean restartsInPlace = place(resource).equals(Optional.of(home.name().value()));
         if (!restartsInPlace && isOutranked(resource, home))
             return Optional.of(Necessity.OUTRANKED);
