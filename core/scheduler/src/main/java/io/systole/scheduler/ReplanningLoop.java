@@ -39,7 +39,8 @@ import java.util.stream.Stream;
 /// 3. The moves that were skipped as mere preferences are made.
 /// 4. Less important resources give up their room.
 /// 5. Resources are placed as Pacemaker would place them ([PacemakerPlacement]).
-/// 6. Resources that can't start get no room. If their dependencies then do, step 4 is repeated.
+/// 6. Resources that can't start get no room. If their dependencies then do, step 4 is repeated. This is tried from the
+///    first candidate, too.
 ///
 /// Finally [TargetRotation], [PostponedMigrations] and [AwaitedJobs] may change the best plan, provided that its cost does not rise.
 ///

@@ -109,7 +109,8 @@ final class StockPlan {
     }
 
     /// It goes to a host that can't run it or lacks its partner, migrates where that has just failed, is disturbed during its migration, or is moved
-    /// against its `on-drain`, with doubtful parameters, or for a failure that only Pacemaker sees.
+    /// against its `on-drain`, with doubtful parameters, or for a failure that only Pacemaker sees. Or it loses the minimum that it needs,
+    /// or is stopped while it waits for a fit host.
     private boolean isMishandled(Primitive resource) {
         var activity = facts.of(resource);
         var targets =
