@@ -34,8 +34,8 @@ export let Action;
 let Arguments;
 
 /** Options with a value, and those without. A command with any other is left to the terminal. */
-const VALUED = ['--on', '--reason', '--until'];
-const FLAGS = ['--always', '--partly', '--plan', '--remove', '--start-only', '--stay'];
+const VALUED = ['--on', '--reason', '--until', '--within'];
+const FLAGS = ['--always', '--cancel', '--partly', '--plan', '--poweroff', '--remove', '--start-only', '--stay'];
 
 /** In advice, these stand for a name that the reader has to fill in. */
 const PLACEHOLDERS = ['VM', 'HOST', 'OTHER'];
@@ -115,6 +115,19 @@ function onRun(title, word, remark) {
     return () => action(title, null, () => one('POST', `maintenance/${word}`), {remark, shows: ''});
 }
 
+/**
+ * @param {!Arguments} given
+ * @return {!Action}
+ */
+function shutdown({options}) {
+    if (options.has('--cancel')) return action('End the shutdown', {cancelShutdown: true}, () => one('DELETE', 'shutdown'));
+    const poweroff = options.has('--poweroff');
+    const within = options.get('--within');
+    return action(poweroff ? 'Power off the cluster' : 'Shut down the cluster', {shutdown: {poweroff, within}},
+        ({accepts}) => one('POST', 'shutdown', {poweroff, within, acceptOutages: accepts}),
+        {remark: 'What runs now starts again when all hosts have rebooted.', shows: address('overview')});
+}
+
 /** @type {!Object<string, function(!Arguments): ?Action>} by the words of the command */
 const COMMANDS = {
     'drain': ({names, options}) => action(`Drain ${list(names)}${options.has('--partly') ? ' partly' : ''}`, {drain: names},
@@ -170,6 +183,7 @@ const COMMANDS = {
 
 /** @type {!Object<string, function(!Arguments): ?Action>} the same for those without a name */
 const BARE = {
+    'shutdown': shutdown,
     'maintenance resume': () => action('Resume the run', {resume: true}, () => one('POST', 'maintenance/resume?acceptOutages=true')),
     'maintenance pause': onRun('Pause the run', 'pause', 'No further host is drained until the run is resumed.'),
     'maintenance skip': onRun('Skip the present host', 'skip', 'It is put back in service as it is, and gets back the VMs that can return live.'),
@@ -262,7 +276,7 @@ export function balancing({resource, to}) {
  * @return {string} for the button that confirms it: with what it interrupts
  */
 export function confirmation(title, plan) {
-    const isNamed = (/** string */ vm) => title === `Stop ${vm}` || title === `Restart ${vm}`;
+    const isNamed = (/** string */ vm) => title === `Stop ${vm}` || title === `Restart ${vm}` || title.endsWith(' the cluster');
     const names = [...new Set((plan?.outages ?? []).map((it) => it.vm))].filter((vm) => !isNamed(vm));
     const pinned = plan?.pinned ?? [];
     return `${title}${names.length ? `, and interrupt ${list(names, 3)}` : ''}${pinned.length ? `, against the pin of ${list(pinned, 2)}` : ''}`;

@@ -43,5 +43,5 @@ export function address(view, kind = '', id = '') {
  * @return {boolean} whether the side panel shows it; the rest is a choice within the view
  */
 export function isPanel(route) {
-    return ['drain', 'undrain', 'host', 'vm', 'maintenance', 'balance'].includes(route.kind);
+    return ['drain', 'undrain', 'host', 'vm', 'maintenance', 'balance', 'shutdown'].includes(route.kind);
 }

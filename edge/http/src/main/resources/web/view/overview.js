@@ -96,6 +96,7 @@ function facts(cluster, isLarge) {
  */
 function remedy(cluster, isOpen) {
     const {protection} = cluster;
+    if (protection.command === commandLine('shutdown', '--cancel')) return suggestion(protection.command);
     const away = toUndrain(cluster);
     const stateOf = (/** string */ name) => cluster.hosts.get(name)?.state;
     const drained = away.find((name) => stateOf(name) === 'empty' || stateOf(name) === 'off') ?? away[0];
@@ -138,7 +139,8 @@ function rail(cluster) {
             ${cluster.settled && !moving.length ? html`<p class="dim">Nothing is under way.</p>` : nothing}</section>
         ${cluster.loads.length > 1 ? busiestHost(cluster.loads) : nothing}
         <section><h2>Decided lately</h2>${latest.length ? html`<ul>${latest.map(decided)}</ul>`
-            : html`<p class="dim">Nothing yet.</p>`}</section></aside>`;
+            : html`<p class="dim">Nothing yet.</p>`}</section>
+        <section><h2>Power</h2><p><a class="link" href=${address('overview', 'shutdown')}>Shut down the cluster</a></p></section></aside>`;
 }
 
 /**

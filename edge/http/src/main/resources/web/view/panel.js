@@ -7,6 +7,7 @@ import {drainPanel} from './drain.js';
 import {hostPanel} from './host.js';
 import {maintenancePanel} from './maintenance.js';
 import {panelHeader} from './parts.js';
+import {shutdownPanel} from './shutdown.js';
 import {vmPanel} from './vm.js';
 
 /**
@@ -29,6 +30,7 @@ function content(cluster, needs) {
     const {kind, id} = page.route;
     if (kind === 'maintenance') return maintenancePanel(cluster);
     if (kind === 'balance') return balancePanel(cluster);
+    if (kind === 'shutdown') return shutdownPanel();
     const host = cluster.hosts.get(id);
     if (kind === 'vm') {
         const vm = cluster.resources.get(id);

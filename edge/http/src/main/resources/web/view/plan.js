@@ -5,7 +5,7 @@ import {page} from '../live/page.js';
 import {Action, confirmation} from '../model/actions.js';
 import * as api from '../model/api.js';
 import {words} from '../model/commands.js';
-import {span} from '../model/words.js';
+import {list, span} from '../model/words.js';
 import {command, confirmButton, difference, prose} from './parts.js';
 
 /** The type of a problem that is gone when its outage or risk is accepted. */
@@ -13,6 +13,9 @@ const NEEDS_CONSENT = 'urn:systole:would-interrupt';
 
 /** Further steps are only counted. Outages are all named. */
 const MOST_STEPS = 12;
+
+/** Of the resources that a shutdown stops. */
+const MOST_NAMES = 40;
 
 /** @return {!Object} the plan of the action that is being considered */
 export function planDialog() {
@@ -63,13 +66,22 @@ function effects({verdict, takes, steps, outages, blockers: all, notes, changes 
     // The others are those of a drain that is under way anyway.
     const blockers = all.filter(({vm, host}) => words(line).includes(vm) || words(line).includes(host));
     const others = steps.filter((step) => !outages.some((it) => it.vm === step.vm));
+    const isShutdown = words(line)[1] === 'shutdown' && outages.every((it) => !it.to);
     const rest = others.length - MOST_STEPS;
-    return html`${outages.length ? html`<ul class="outages">${outages.map(outage)}</ul>`
+    return html`${outages.length ? html`<ul class="outages">${isShutdown ? everything(outages) : outages.map(outage)}</ul>`
             : html`<p><b>${verdict === 'nothing' ? 'There is nothing to change.' : 'Nothing is interrupted.'}</b></p>`}
         ${blockers.map((it) => html`<p class="blocker"><span><b>${it.vm} stays on ${it.host}:</b> ${prose(it.reason)}</span></p>`)}
         ${others.length ? html`<ul>${others.slice(0, MOST_STEPS).map(step)}${rest > 0 ? html`<li>and ${rest} more</li>` : nothing}</ul>` : nothing}
         ${takes ? html`<p class="dim">It takes about ${span(takes)}.</p>` : nothing}
         ${notes.map((it) => html`<p>${prose(it)}</p>`)}${changes.length ? difference(changes) : nothing}`;
+}
+
+/**
+ * @param {!Array<!api.Outage>} outages
+ * @return {!Object} one item, because they all have the same cause
+ */
+function everything(outages) {
+    return html`<li><b>These stop:</b> ${list([...new Set(outages.map((it) => it.vm.split(':')[0]))], MOST_NAMES)}.</li>`;
 }
 
 /**

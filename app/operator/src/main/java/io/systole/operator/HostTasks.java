@@ -52,6 +52,7 @@ record HostTasks(
         FactReporter facts = reportFacts();
         runPrechecks(facts, followGuests(facts), repairCopies());
         measureAndBalance(balancer);
+        powerOffAfterShutdown();
         publishFailures();
     }
 
@@ -222,6 +223,17 @@ record HostTasks(
                     reporter.update(snapshot());
                     balancer.step();
                 });
+    }
+
+    private void powerOffAfterShutdown() {
+        String recovery = "Nothing keeps this host from powering off any more.";
+        var task = new PowerOffTask(host, tools, HELPER, tasks.task("poweroff", recovery), log);
+        repeat(
+                "poweroff",
+                Pause.of(Duration.ofSeconds(2)),
+                "A shutdown does not power this host off",
+                recovery,
+                () -> task.step(snapshot()));
     }
 
     private void publishFailures() {

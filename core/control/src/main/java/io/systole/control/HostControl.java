@@ -36,6 +36,11 @@ public interface HostControl {
         return new ClusterReply.Refused("hosts can't be rebooted from here, so --work must do it");
     }
 
+    /// Gives each host that is online the transient mark of a shutdown, and returns when the CIB shows that.
+    default ClusterReply markHosts(String mark) {
+        return new ClusterReply.Refused("this cluster can't be shut down from here");
+    }
+
     /// Returns access to the hypervisors and files of the hosts. Empty unless this program runs on a real host.
     default Optional<DomainHosts> domainHosts() {
         return Optional.empty();

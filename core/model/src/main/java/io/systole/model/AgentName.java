@@ -56,6 +56,16 @@ public record AgentName(String standard, String provider, String type) {
                         && !type.equals("Dummy"));
     }
 
+    /// Whether the agent is known to provide a file system or a block device.
+    public boolean isStorage() {
+        return isOcf()
+                && type.matches("Filesystem|LVM|LVM-activate|ZFS|Raid1|mdraid|drbd|iscsi|rbd");
+    }
+
+    public boolean isDrbd() {
+        return isOcf() && type.equals("drbd");
+    }
+
     /// Whether the agent sets a `#health` attribute of its node.
     public boolean reportsHealth() {
         String name = type.toLowerCase(Locale.ROOT);

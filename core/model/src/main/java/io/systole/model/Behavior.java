@@ -73,4 +73,10 @@ public enum Behavior {
     UNFENCE_WITHOUT_RESTART,
     /// VMs leave a host before it is fenced (`evacuate-before-fencing`).
     EVACUATE_BEFORE_FENCING,
+    /// Cloned storage that answers on no host is waited for (`storage-wait`).
+    AWAIT_STORAGE,
+    /// The last current copy of a DRBD resource stays on its drained host, with what needs it.
+    KEEP_LAST_COPY,
+    /// A resource whose start waits for an unmount, such as an NFS server that moves, is stopped only after that.
+    UNMOUNT_FIRST,
 }

@@ -13,6 +13,7 @@ import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.recovery.AwaitedStorage;
 import io.systole.scheduler.recovery.PostponedRecoveries;
 import io.systole.scheduler.recovery.UrgentActions;
 import io.systole.scheduler.verification.PlanVerifier;
@@ -54,6 +55,7 @@ final class CandidatePlan {
         var situation = analysis.situation();
         if (!situation.inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS)) return analysis;
         var omitted = new LinkedHashSet<>(analysis.stuckActions());
+        omitted.addAll(AwaitedStorage.of(situation, analysis.constraints().all(), analysis.plan()));
         omitted.addAll(restartsWithoutBoot(omitted));
         omitted.addAll(
                 PostponedRecoveries.of(

@@ -34,11 +34,11 @@ public final class LiveScheduler {
                 policy.has(Behavior.CHECK_PLAN)
                         ? schedule.verifiedGraph()
                         : new VerifiedGraph(
-                                schedule.graph(),
+                                schedule.dueGraph(),
                                 /* prevented= */ List.of(),
                                 /* accepted= */ List.of());
         TransitionGraph graph =
-                policy.has(Behavior.CHECK_PLAN)
+                policy.has(Behavior.CHECK_PLAN) || schedule.isAnyDeferred()
                         ? ControllerGraph.withFencingFirst(
                                 schedule.graph().hasWork() ? verified.graph() : cleanUp(schedule),
                                 now)

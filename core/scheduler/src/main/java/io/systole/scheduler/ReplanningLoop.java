@@ -120,6 +120,8 @@ final class ReplanningLoop {
         CandidatePlan first = planning.apply(initial);
         var room = new RoomCandidates(holdPlanner);
         Result plain = planCandidate(first);
+        // An alternative would find room for what is meant to be down.
+        if (first.analysis().situation().inventory().options().stopAll()) return plain;
         Result best = tryAlternative(plain, room::withRoomKept);
         best = tryAlternative(best, room::withPromotionNearRoom);
         best = tryAlternative(best, room::withRoomForStopped);

@@ -10,6 +10,7 @@ import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.graph.GraphDiagramWriter;
 import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.need.PostponedBoots;
 import io.systole.scheduler.outage.HeldResource;
@@ -22,7 +23,8 @@ import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.precedence.DisplacedStops;
-import io.systole.scheduler.recovery.AwaitedServices;
+import io.systole.scheduler.recovery.DeferredActions;
+import io.systole.scheduler.service.BootWait;
 import io.systole.scheduler.service.ServiceWait;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.transfer.UrgentWork;
@@ -76,7 +78,7 @@ public final class Schedule {
     private final boolean isCutShort;
     private final Explanation explanation;
     private @Nullable TransitionGraph graph;
-    private @Nullable AwaitedServices services;
+    private @Nullable DeferredActions deferred;
 
     /// @param withOptionalOrders adds them to a plan
     /// @param isCutShort whether planning has ended at its limit of rounds
@@ -153,14 +155,21 @@ public final class Schedule {
                 : Optional.empty();
     }
 
-    /// Returns the graph without the steps that wait for a service, and without those that may do harm.
+    /// Returns the graph without the [DeferredActions].
+    TransitionGraph dueGraph() {
+        return isAnyDeferred()
+                ? GraphWriter.write(plan.without(deferred().actions()), situation, assignment())
+                : graph();
+    }
+
+    boolean isAnyDeferred() {
+        return !deferred().actions().isEmpty();
+    }
+
+    /// Returns the [#dueGraph] without the steps that may do harm.
     VerifiedGraph verifiedGraph() {
-        Set<PlannedAction> waiting = services().actions();
-        var due =
-                waiting.isEmpty()
-                        ? graph()
-                        : GraphWriter.write(plan.without(waiting), situation, assignment());
-        var verified = VerifiedGraph.of(situation, constraints, due);
+        Set<PlannedAction> waiting = deferred().actions();
+        var verified = VerifiedGraph.of(situation, constraints, dueGraph());
         if (verified.prevented().isEmpty()) return verified;
         // Verify again without the optional orders: a step must not be left out only because it is
         // optionally ordered after a harmful step.
@@ -172,20 +181,26 @@ public final class Schedule {
         return VerifiedGraph.of(situation, constraints, withoutOptionalOrders);
     }
 
-    private AwaitedServices services() {
-        if (services == null) services = new AwaitedServices(plan, situation);
-        return services;
+    private DeferredActions deferred() {
+        if (deferred == null) deferred = new DeferredActions(plan, situation);
+        return deferred;
     }
 
-    /// Whether a VM has been started whose service does not answer yet.
-    public boolean awaitsService() {
-        return situation.inventory().all().stream()
-                .anyMatch(it -> situation.of(it).health().serviceWait().isPresent());
+    /// Whether a VM has been started whose service does not answer yet, or steps wait for a VM or a host to boot.
+    public boolean awaitsBoot() {
+        return isAnyDeferred()
+                || situation.inventory().all().stream()
+                        .anyMatch(it -> situation.of(it).health().serviceWait().isPresent());
     }
 
     /// Returns the resources whose start or migration waits until the service of a newly started VM answers, by resource id.
     public Map<String, ServiceWait> serviceWaits() {
-        return services().waits();
+        return deferred().serviceWaits();
+    }
+
+    /// Returns the resources whose start waits because of `start-limit`, by resource id.
+    public Map<String, BootWait> bootWaits() {
+        return deferred().bootWaits();
     }
 
     /// Returns the urgent work, such as a fencing or a recovery, that does not wait for the service of a running VM.
@@ -200,8 +215,7 @@ public final class Schedule {
 
     private List<UrgentWork> urgentWorkExcept(Set<PlannedAction> waiting) {
         return candidate.urgent().works().entrySet().stream()
-                .filter(it ->
-                        !waiting.contains(it.getKey()) && !services().awaitsRunningVm(it.getKey()))
+                .filter(it -> !waiting.contains(it.getKey()) && !deferred().awaitsBoot(it.getKey()))
                 .map(Map.Entry::getValue)
                 .distinct()
                 .toList();
@@ -272,5 +286,26 @@ public final class Schedule {
     /// causes.
     public List<HeldResource> heldResources() {
         return analysis.stays(Hold::because);
+    }
+
+    /// Returns the resources that stay on a drained node because they are unmanaged or blocked.
+    public List<HeldResource> unmanagedOnDrainedNodes() {
+        var found = new ArrayList<HeldResource>();
+        for (Resource resource : situation.inventory().all())
+            if (resource instanceof Primitive it
+                    && !situation.of(it).managed()
+                    && !situation.of(it).migration().isInDoubt()
+                    && !it.agent().isFenceDevice())
+                situation
+                        .currentNode(it)
+                        .filter(node ->
+                                situation.of(node).isClean() && situation.of(node).isDrained())
+                        .ifPresent(node ->
+                                found.add(
+                                        new HeldResource(
+                                                it.id(),
+                                                node.name(),
+                                                "the cluster may not act on it")));
+        return found;
     }
 }

@@ -17,6 +17,7 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.migration.ChangeMonitorPlanner;
 import io.systole.scheduler.migration.MigrationHistoryCleanup;
 import io.systole.scheduler.migration.MigrationTimeout;
+import io.systole.scheduler.need.StorageOutageFinder;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.operation.ActionDetails;
 import io.systole.scheduler.operation.ConfigurationChanges;
@@ -25,6 +26,7 @@ import io.systole.scheduler.operation.OperationPlanner;
 import io.systole.scheduler.operation.ReadinessRules;
 import io.systole.scheduler.operation.RecoveryActions;
 import io.systole.scheduler.operation.RemovedFailCounts;
+import io.systole.scheduler.operation.ShutdownStops;
 import io.systole.scheduler.operation.UnplacedResources;
 import io.systole.scheduler.ordering.ActionSelection;
 import io.systole.scheduler.ordering.PlanSettler;
@@ -38,6 +40,7 @@ import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.precedence.DisplacedStops;
 import io.systole.scheduler.precedence.MigrationPriority;
 import io.systole.scheduler.precedence.PromotableStopsLast;
+import io.systole.scheduler.precedence.UnmountsFirst;
 import io.systole.scheduler.preference.Preferences;
 import io.systole.scheduler.probe.ProbeScope;
 import io.systole.scheduler.probe.Probes;
@@ -46,6 +49,7 @@ import io.systole.scheduler.recurring.MonitorRetries;
 import io.systole.scheduler.remote.RemoteNodeOrders;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.status.InterpretedStatus;
+import io.systole.scheduler.storage.StorageOutage;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +81,7 @@ public final class Scheduler {
 
     /// Returns the cluster's status, from which a plan under this policy starts.
     public static Observation observe(Cib cib, Instant now, Policy policy) {
-        return Observation.of(InterpretedStatus.read(Inventory.expand(cib, now, policy)));
+        return Observation.of(situation(cib, now, policy));
     }
 
     /// Returns for each fence device the nodes that can't use it because location constraints ban it there.
@@ -101,9 +105,19 @@ public final class Scheduler {
     /// Reads the facts, which are the same in all rounds.
     private Scheduler(Cib cib, Instant now, Policy policy, Secrets secrets) {
         input = new Schedule.Input(cib, now, policy, /* isLive= */ secrets == Secrets.KNOWN);
-        situation = InterpretedStatus.read(Inventory.expand(cib, now, policy));
+        situation = situation(cib, now, policy);
         constraints = Constraints.resolve(situation.inventory(), situation);
         drift = Drift.detect(situation, secrets);
+    }
+
+    /// Reads the status. Whether a timeout of storage counts depends on all hosts and on the constraints, so the status is read
+    /// a second time if there is an outage.
+    private static Situation situation(Cib cib, Instant now, Policy policy) {
+        Situation first = InterpretedStatus.read(Inventory.expand(cib, now, policy));
+        List<StorageOutage> outages = StorageOutageFinder.find(first);
+        return outages.isEmpty()
+                ? first
+                : InterpretedStatus.read(Inventory.expand(cib, now, policy), outages);
     }
 
     /// Makes the final plan. `pacemaker` plans once. `continuity` plans again until nothing is interrupted without consent.
@@ -164,6 +178,7 @@ public final class Scheduler {
         var chosen = ActionSelection.choose(planning);
         // The remaining stages only adjust the chosen actions: timeouts, marks and sequence.
         MigrationTimeout.setOnCleanUps(chosen, inventory.policy());
+        ShutdownStops.limitTimeouts(chosen, inventory.options());
         ChangeMonitorPlanner.mark(chosen, planning.situation(), planning.drift());
         if (inventory.policy().has(Behavior.AWAIT_SERVICE_IN_BACKGROUND))
             AwaitedServices.markStarts(chosen);
@@ -203,6 +218,8 @@ public final class Scheduler {
         if (input.policy().has(Behavior.STOP_PROMOTABLE_LAST)
                 && constraints.ticketEffects().isEmpty())
             plan = PromotableStopsLast.order(plan, situation, analysis::hasOwnCause);
+        if (input.policy().has(Behavior.UNMOUNT_FIRST) && constraints.ticketEffects().isEmpty())
+            plan = UnmountsFirst.order(plan, situation, analysis::hasOwnCause);
         return plan;
     }
 

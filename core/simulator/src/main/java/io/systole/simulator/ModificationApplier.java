@@ -57,8 +57,10 @@ final class ModificationApplier {
             case Modification.Standby(var node, var position) ->
                     document.setNodeAttribute(
                             node, "standby", position == Modification.Switch.ON ? "on" : "off");
-            case Modification.NodeAttribute(var node, var name, var value) ->
-                    document.setNodeAttribute(node, name, value);
+            case Modification.NodeAttribute(var node, var name, var value) -> {
+                document.setNodeAttribute(node, name, value);
+                document.replaceTransientAttribute(node, name, value);
+            }
             case Modification.Preference(var resource, var node) -> document.prefer(resource, node);
         }
     }

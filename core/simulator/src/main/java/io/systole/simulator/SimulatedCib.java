@@ -78,6 +78,16 @@ final class SimulatedCib {
         else set.add(Element.pair("nodes-" + id + "-" + name, name, value));
     }
 
+    /// Changes a transient attribute, if the node has it. It would hide the permanent one.
+    void replaceTransientAttribute(String node, String name, String value) {
+        root.find("status")
+                .flatMap(it -> it.find("node_state", "uname", node))
+                .flatMap(it -> it.find("transient_attributes"))
+                .flatMap(it -> it.find("instance_attributes"))
+                .flatMap(it -> it.find("nvpair", "name", name))
+                .ifPresent(it -> it.set("value", value));
+    }
+
     /// Adds a location constraint, like `crm_resource --move`.
     void prefer(String resource, String node) {
         root.obtain("configuration")

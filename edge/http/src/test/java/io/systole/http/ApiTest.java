@@ -74,7 +74,7 @@ class ApiTest {
     void theWorkOfARunWithRebootsIsNotDoneWithoutANewBoot() throws Exception {
         server.cluster.update(document ->
                 asWorking(
-                        new RunOptions(true, false, true)
+                        new RunOptions(true, false, true, false)
                                 .in(
                                         MaintenanceRun.begin(document, List.of(KVM1)),
                                         HostPrechecks.NONE)));

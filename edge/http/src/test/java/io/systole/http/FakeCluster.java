@@ -21,7 +21,10 @@ import io.systole.control.report.PastFencing;
 import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.control.report.TaskFailure;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.ShutdownSteps;
 import io.systole.model.NodeName;
+import io.systole.model.Policy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -196,5 +199,15 @@ final class FakeCluster implements Cluster, PastCibs {
     @Override
     public boolean confirmState() {
         return !isBehind;
+    }
+
+    @Override
+    public ClusterReply markHosts(String mark) {
+        for (NodeName host : ShutdownSteps.markedHosts(document()))
+            update(it ->
+                    new Snapshot(it, NOW, _ -> Policy.CONTINUITY)
+                            .withTransient(host, mark, "1")
+                            .document());
+        return ClusterReply.accepted();
     }
 }

@@ -56,7 +56,7 @@ final class AgentAttributes {
                 || name.startsWith("#health");
     }
 
-    /// Returns the promotion score that an agent sets when it starts: an arbitrary positive one, which makes the instance
+    /// Returns the promotion score that an agent sets when it starts: that of current data for DRBD, or else an arbitrary positive one, which makes the instance
     /// promotable. It is empty if the host was online in the original CIB, and that CIB has scores for the resource: the
     /// host then keeps the score it had, if any.
     Optional<String> promotionScore(NodeName host, String resource) {
@@ -67,6 +67,11 @@ final class AgentAttributes {
                                         it.is("nvpair")
                                                 && InstanceName.base(it.attribute("name", ""))
                                                         .equals(SCORE + resource));
-        return isKnown ? Optional.empty() : Optional.of("10");
+        boolean isDrbd =
+                original.selfAndDescendants()
+                        .anyMatch(it ->
+                                it.id().equals(resource)
+                                        && it.attribute("type", "").equals("drbd"));
+        return isKnown ? Optional.empty() : Optional.of(isDrbd ? SimulatedStorage.CURRENT : "10");
     }
 }

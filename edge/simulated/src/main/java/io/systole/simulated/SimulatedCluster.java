@@ -19,6 +19,7 @@ import io.systole.control.report.PastFencing;
 import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
+import io.systole.control.workflow.ShutdownSteps;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -87,6 +88,7 @@ public final class SimulatedCluster implements Cluster {
     private Optional<SimulatedDaemons> daemons = Optional.empty();
     private final SimulatedLoad load = new SimulatedLoad(this);
     private final SimulatedServices services;
+    private final SimulatedStorage storage;
 
     /// Creates a cluster with all hosts off.
     ///
@@ -112,6 +114,7 @@ public final class SimulatedCluster implements Cluster {
                             facts().wake();
                         });
         services = new SimulatedServices(this, time);
+        storage = new SimulatedStorage(this, time);
         agents =
                 new SimulatedAgents(
                         running,
@@ -121,7 +124,7 @@ public final class SimulatedCluster implements Cluster {
                         services,
                         setup.seed());
         for (NodeName name : CibValues.hosts(cibManager.current()).keySet())
-            hosts.put(name, new SimulatedHost(name, time, agents, setup.faults()));
+            hosts.put(name, new SimulatedHost(name, time, agents, storage, setup.faults()));
         var operations = new HostOperations(this::host, cibManager, time, resources, attributes);
         controller = new SimulatedController(this, operations, time, setup.scheduling());
         facts = new SimulatedFacts(this, time, agents, orphans);
@@ -193,6 +196,7 @@ public final class SimulatedCluster implements Cluster {
                         agents,
                         this::document,
                         (host, value) -> report(host, MigrationReport.ATTRIBUTE, value),
+                        membership::shutDown,
                         policy);
         daemons = Optional.of(started);
         watch(started::changed);
@@ -243,6 +247,10 @@ public final class SimulatedCluster implements Cluster {
 
     public SimulatedServices services() {
         return services;
+    }
+
+    public SimulatedStorage storage() {
+        return storage;
     }
 
     public SimulatedLoad load() {
@@ -406,6 +414,12 @@ public final class SimulatedCluster implements Cluster {
     /// Switches all hosts on; they are up at once.
     public void powerOn() {
         hosts.keySet().forEach(membership::join);
+    }
+
+    @Override
+    public ClusterReply markHosts(String mark) {
+        ShutdownSteps.markedHosts(document()).forEach(it -> report(it, mark, "1"));
+        return ClusterReply.accepted();
     }
 
     @Override

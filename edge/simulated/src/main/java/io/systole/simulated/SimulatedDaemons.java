@@ -7,6 +7,7 @@ import io.systole.control.migration.PrecheckResult;
 import io.systole.control.migration.VmFindings;
 import io.systole.control.report.HostPrechecks;
 import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.ShutdownSteps;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Duration;
@@ -16,10 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Simulates the migration tasks of `systoled` on each host that is up: runs the real [MigrationSupervisor], and reports
-/// precheck results.
+/// Simulates tasks of `systoled` on each host that is up: runs the real [MigrationSupervisor], reports precheck results, and
+/// powers the host off after a shutdown.
 final class SimulatedDaemons {
     private static final Duration TICK = Duration.ofSeconds(1);
 
@@ -31,6 +33,7 @@ final class SimulatedDaemons {
     private final SimulatedAgents agents;
     private final Supplier<Element> document;
     private final BiConsumer<NodeName, String> reports;
+    private final Consumer<NodeName> powerOff;
     private final Policy policy;
     private final Map<NodeName, Daemon> daemons = new HashMap<>();
 
@@ -47,7 +50,9 @@ final class SimulatedDaemons {
             SimulatedAgents agents,
             Supplier<Element> document,
             BiConsumer<NodeName, String> reports,
+            Consumer<NodeName> powerOff,
             Policy policy) {
+        this.powerOff = powerOff;
         this.policy = policy;
         this.hosts = hosts;
         this.time = time;
@@ -72,6 +77,7 @@ final class SimulatedDaemons {
         isTicking = false;
         Snapshot snapshot = snapshot();
         for (SimulatedHost host : hosts) update(host, snapshot);
+        if (ShutdownSteps.isPowerOffDue(snapshot)) snapshot.clusterNodes().forEach(powerOff);
     }
 
     void update(SimulatedHost host) {

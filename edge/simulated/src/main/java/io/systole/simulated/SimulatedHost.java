@@ -74,6 +74,7 @@ public final class SimulatedHost {
     private final NodeName name;
     private final SimulatedTime time;
     private final SimulatedAgents agents;
+    private final SimulatedStorage storage;
     private final Faults faults;
     private final List<Call> calls = new ArrayList<>();
 
@@ -94,7 +95,13 @@ public final class SimulatedHost {
     /// The generation of the host's controller. The results of calls from an earlier generation are dropped.
     private int controllerGeneration;
 
-    SimulatedHost(NodeName name, SimulatedTime time, SimulatedAgents agents, Faults faults) {
+    SimulatedHost(
+            NodeName name,
+            SimulatedTime time,
+            SimulatedAgents agents,
+            SimulatedStorage storage,
+            Faults faults) {
+        this.storage = storage;
         this.name = name;
         this.time = time;
         this.agents = agents;
@@ -183,7 +190,7 @@ public final class SimulatedHost {
     private void begin(AgentCall call, Consumer<AgentResult> whenEnded) {
         Instant began = time.now();
         Optional<Fault> fault = faults.of(call, name).or(() -> agents.hang(call));
-        Duration length = agents.duration(call, name);
+        Duration length = agents.duration(call, name).plus(storage.delay(call, name));
         if (fault.orElse(null) instanceof Fault.Slow(var delay)) length = length.plus(delay);
         var running = new Call(call, began, began.plus(length));
         boolean isGuestBusy = fault.orElse(null) instanceof Fault.Busy;
@@ -282,7 +289,8 @@ public final class SimulatedHost {
         var monitor = new Monitor(call, interval, first, report);
         monitors.put(call.resource() + "/" + interval, monitor);
         // After an error one further run is simulated, because it may have another result.
-        if (first.exitCode() == ExitCode.ERROR) runSoon(monitor, /* exitCode= */ Optional.empty());
+        if (first.exitCode() == ExitCode.ERROR || storage.isAway())
+            runSoon(monitor, /* exitCode= */ Optional.empty());
     }
 
     void cancelMonitor(String resource, Duration interval) {
@@ -330,7 +338,13 @@ public final class SimulatedHost {
                 () -> {
                     monitor.dueRuns--;
                     if (!monitors.containsValue(monitor)) return;
-                    boolean hangs = agents.hang(monitor.call).isPresent();
+                    Duration delay = storage.delay(monitor.call, name);
+                    // A run that outlasts the storage's outage has no result before that ends.
+                    if (delay.isPositive() && delay.compareTo(monitor.call.timeout()) <= 0) {
+                        runSoon(monitor, exitCode);
+                        return;
+                    }
+                    boolean hangs = agents.hang(monitor.call).isPresent() || delay.isPositive();
                     var status = hangs ? ExecutionStatus.TIMED_OUT : ExecutionStatus.DONE;
                     int code =
                             hangs

@@ -43,15 +43,16 @@ final class Tables {
                     migrationhistory | inventory transfer
                     hostfact     | inventory migrationhistory
                     service      | inventory
-                    alarm        | inventory migrationhistory
-                    situation    | inventory transfer migrationhistory hostfact service alarm
-                    status       | inventory transfer migrationhistory hostfact service alarm situation
+                    storage      | inventory
+                    alarm        | inventory migrationhistory storage
+                    situation    | inventory transfer migrationhistory hostfact service alarm storage
+                    status       | inventory transfer migrationhistory hostfact service alarm situation storage
                     drift        | inventory migrationhistory situation
-                    observe      | inventory transfer migrationhistory hostfact service alarm situation drift
+                    observe      | inventory transfer migrationhistory hostfact service alarm situation drift storage
                     constraint   | inventory situation
                     verification | inventory transfer migrationhistory hostfact situation constraint
-                    placement    | inventory transfer migrationhistory situation
-                    need         | inventory migrationhistory situation constraint placement
+                    placement    | inventory transfer migrationhistory situation storage
+                    need         | inventory migrationhistory situation constraint placement storage alarm
                     preference   | inventory transfer migrationhistory situation constraint placement
                     capacity     | inventory situation placement
                     colocation   | inventory constraint placement
@@ -72,11 +73,11 @@ final class Tables {
                     graph        | inventory transfer migrationhistory situation placement plan
                     outage       | inventory transfer migrationhistory hostfact situation drift constraint placement need plan
                     replanning   | inventory migrationhistory hostfact situation constraint placement need outage
-                    recovery     | inventory transfer migrationhistory service situation constraint placement need plan precedence outage replanning
+                    recovery     | inventory transfer migrationhistory service situation constraint placement need plan precedence outage replanning storage
                     ban          | inventory hostfact situation constraint placement need plan outage replanning
-                    hold         | inventory transfer migrationhistory situation constraint placement need plan outage replanning ban
+                    hold         | inventory transfer migrationhistory situation constraint placement need plan outage replanning ban storage
                     candidate    | inventory transfer migrationhistory hostfact situation constraint placement need plan outage replanning hold
-                    explain      | inventory transfer migrationhistory hostfact service alarm situation drift observe constraint placement plan outage recovery
+                    explain      | inventory transfer migrationhistory hostfact service alarm situation drift observe constraint placement plan outage recovery storage
                     .            | *
                     """);
 

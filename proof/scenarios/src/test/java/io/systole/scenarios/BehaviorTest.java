@@ -28,6 +28,9 @@ class BehaviorTest {
             case MATCH_MIGRATION_HALVES -> "a-half-done-migration-of-a-clone-instance-is-finished";
             case AVOID_UNFIT_HOSTS -> "no-vm-migrates-to-a-host-without-its-definition";
             case RESPECT_STRAY_GUESTS -> "a-vm-that-a-hypervisor-reports-is-not-started-again";
+            case AWAIT_STORAGE -> "storage-that-answers-on-no-host-is-waited-for";
+            case KEEP_LAST_COPY -> "the-only-current-copy-stays-on-its-drained-host";
+            case UNMOUNT_FIRST -> "an-nfs-server-stops-after-its-next-host-has-unmounted";
             case AWAIT_DISK_JOBS -> "a-drain-waits-for-a-backup";
             case GROW_MIGRATION_TIMEOUT -> "a-large-vm-gets-more-time-to-migrate";
             case CONVERGE_BUSY_GUESTS -> "a-migration-may-throttle-a-busy-guest";

@@ -21,7 +21,7 @@ import java.util.Set;
 /// |---|---|
 /// | `nodes A B …` | cluster nodes, all online |
 /// | `vm NAME [on NODE …] [migratable] [monitor 10s] [unknown] [META=VALUE …]` | a virtual machine; stopped if no node is given; `unknown`: not probed yet |
-/// | `filesystem NAME …`, `service NAME …` | the same for another kind of resource |
+/// | `filesystem NAME …`, `drbd NAME …`, `service NAME …` | the same for another kind of resource |
 /// | `remote NAME on NODE [migratable]` | a remote node, by its connection; must come before the resources that run there |
 /// | `guest NAME in VM` | a guest node in a running VM |
 /// | `group NAME of A B …`, `clone NAME of A [META=VALUE …]` | of resources declared before |
@@ -37,7 +37,7 @@ import java.util.Set;
 /// | `needs NAME memory=4096` | what a resource needs of its node |
 /// | `promoted NAME on NODE …` | promoted there, with the best promotion score |
 /// | `offline NODE`, `lost NODE`, `joining NODE` | shut down cleanly; lost without notice; not ready yet |
-/// | `failed NAME OPERATION on NODE answering CODE [SECONDS]` | that long ago (default: two hours); `answering nothing`: the executor ended meanwhile |
+/// | `failed NAME OPERATION on NODE answering CODE [SECONDS]` | that long ago (default: two hours); `answering nothing`: the executor ended meanwhile; `answering late`: it timed out |
 /// | `migrated NAME from NODE to NODE [SECONDS]` | `migrate_to` succeeded, nothing is known of `migrate_from` |
 /// | `arrived NAME from NODE to NODE` | `migrate_from` succeeded too, the source is not cleaned up yet |
 /// | `stranded NAME from NODE to NODE [SECONDS [times N]]` | `migrate_to` failed that long ago (default: an hour), for the Nth time in a row |
@@ -169,6 +169,7 @@ final class ScenarioCluster {
                     resource(words, "class=\"ocf\" provider=\"pacemaker\" type=\"Dummy\"");
             case "filesystem" ->
                     resource(words, "class=\"ocf\" provider=\"heartbeat\" type=\"Filesystem\"");
+            case "drbd" -> resource(words, "class=\"ocf\" provider=\"linbit\" type=\"drbd\"");
             case "remote" -> {
                 remotes.add(words.getFirst());
                 resource(words, "class=\"ocf\" provider=\"pacemaker\" type=\"remote\"");

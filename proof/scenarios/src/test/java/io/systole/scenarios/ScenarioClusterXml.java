@@ -234,7 +234,8 @@ final class ScenarioClusterXml {
             if (!here) continue;
             boolean recurs = failure.operation().equals("monitor") && !resource.interval.isEmpty();
             long millis = recurs ? Interval.parse(resource.interval).orElseThrow().millis() : 0;
-            boolean isUnanswered = failure.exitCode().equals("nothing");
+            boolean isLate = failure.exitCode().equals("late");
+            boolean isUnanswered = isLate || failure.exitCode().equals("nothing");
             int from = out.length();
             time = PRESENT - failure.ago();
             entry(
@@ -247,7 +248,8 @@ final class ScenarioClusterXml {
                     0,
                     "");
             time = EARLIER;
-            if (isUnanswered) out.replace(from, out.length(), withoutAnswer(out.substring(from)));
+            if (isUnanswered)
+                out.replace(from, out.length(), withStatus(out.substring(from), isLate ? 2 : 8));
         }
         for (var move : cluster.migrations)
             if (move.resource().equals(resource.name)) move(resource, node, move);
@@ -336,8 +338,9 @@ final class ScenarioClusterXml {
         time = EARLIER;
     }
 
-    private static String withoutAnswer(String entry) {
-        return entry.replace("\"0:1;", "\"8:1;").replace("op-status=\"0\"", "op-status=\"8\"");
+    private static String withStatus(String entry, int status) {
+        return entry.replace("\"0:1;", "\"%d:1;".formatted(status))
+                .replace("op-status=\"0\"", "op-status=\"%d\"".formatted(status));
     }
 
     /// The agent has not returned yet.

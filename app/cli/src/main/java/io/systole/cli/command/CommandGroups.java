@@ -19,7 +19,13 @@ public final class CommandGroups {
                                     "wait", "report")),
                     new Group(
                             "Maintain hosts",
-                            List.of("drain", "undrain", "balance", "maintenance", "fence")),
+                            List.of(
+                                    "drain",
+                                    "undrain",
+                                    "balance",
+                                    "maintenance",
+                                    "shutdown",
+                                    "fence")),
                     new Group(
                             "Control VMs",
                             List.of(

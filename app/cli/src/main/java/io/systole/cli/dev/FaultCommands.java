@@ -10,6 +10,7 @@ import io.systole.model.Task;
 import io.systole.simulated.Fault;
 import io.systole.simulated.Fault.Done;
 import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,8 @@ final class FaultCommands {
                     "kill HOST            a host breaks down",
                     "revive HOST          a broken host is repaired and boots",
                     "kill-controller HOST Pacemaker's controller there dies and starts again",
+                    "stall-storage RESOURCE [SECONDS]  it hangs on all hosts, with what uses it (180)",
+                    "resync RESOURCE HOST [SECONDS]  its copy of DRBD there is behind (180)",
                     "fail RESOURCE        a resource dies where it runs",
                     "fail-stop RESOURCE   its next stop fails, after which its host has to be fenced",
                     "fail-migration VM HOST [TIMES]  its next migrations there fail",
@@ -68,6 +71,15 @@ final class FaultCommands {
                     case "kill" -> kill(host(1));
                     case "revive" -> revive(host(1));
                     case "kill-controller" -> killController(host(1));
+                    case "stall-storage" -> stallStorage(resource(), seconds(2));
+                    case "resync" ->
+                            resync(
+                                    name(
+                                            1,
+                                            "promotable resource",
+                                            List.copyOf(cluster.resources().promotable())),
+                                    host(2),
+                                    seconds(3));
                     case "fail" -> fail(resource());
                     case "lie" -> lie(resource());
                     case "fail-stop" ->
@@ -151,6 +163,24 @@ final class FaultCommands {
         throw new Failure(
                 Failure.USAGE,
                 "How often? '%s' is no number of times.".formatted(words.get(position)));
+    }
+
+    private Duration seconds(int position) {
+        return Duration.ofSeconds(
+                position < words.size() ? LenientParser.atLeast(words.get(position), 1) : 180);
+    }
+
+    private String stallStorage(String storage, Duration length) {
+        cluster.storage()
+                .hang(storage, cluster.hosts().stream().map(SimulatedHost::name).toList(), length);
+        return "%s hangs on all hosts for %d s.".formatted(storage, length.toSeconds());
+    }
+
+    private String resync(String resource, NodeName host, Duration length) {
+        if (!cluster.host(host).isUp()) return host + " is down.";
+        cluster.storage().resync(resource, host, length);
+        return "The copy of %s on %s is behind for %d s."
+                .formatted(resource, host, length.toSeconds());
     }
 
     private String kill(NodeName host) {

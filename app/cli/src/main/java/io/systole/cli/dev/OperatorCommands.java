@@ -21,7 +21,7 @@ import picocli.CommandLine.ParseResult;
 final class OperatorCommands {
     /// Commands and options that would reach outside the simulation, or never return.
     private static final List<String> UNAVAILABLE =
-            List.of("history", "config", "--server", "--work", "--watch");
+            List.of("history", "config", "--server", "--work", "--ready", "--watch");
 
     /// Commands that don't get `--no-wait`, because they have more to do after changing the CIB: `balance` makes further moves,
     /// and `check` runs the new service check.

@@ -154,6 +154,11 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     }
 
     @Override
+    public ClusterReply markHosts(String mark) {
+        return withLock(() -> cluster.markHosts(mark));
+    }
+
+    @Override
     public ClusterReply cleanUp(String resource) {
         return withLock(() -> cluster.cleanUp(resource));
     }

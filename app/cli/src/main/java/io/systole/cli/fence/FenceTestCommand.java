@@ -9,10 +9,13 @@ import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.quorum.ShutdownSafety;
 import io.systole.control.report.FenceAction;
+import io.systole.control.status.CommandAdvice;
+import io.systole.control.status.NextStep;
 import io.systole.control.text.ShutdownText;
 import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
 import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine;
 
 /// `systole fence test`: reboots a drained host through its fence device, to prove that fencing works.
@@ -37,8 +40,10 @@ final class FenceTestCommand extends ClusterCommand {
         if (!(cluster.view().host(target) instanceof HostState.Empty))
             throw new Failure(
                     ExitCodes.BLOCKED,
-                    "%s is not empty, so it is not fenced for a test. First: systole drain %s"
-                            .formatted(target, target));
+                    "%s is not empty, so it is not fenced for a test. %s"
+                            .formatted(
+                                    target,
+                                    new CommandAdvice(cluster::snapshot).toTestFencing(target)));
         ShutdownSafety shutdown = cluster.view().shutdown(target);
         if (!shutdown.isHarmless())
             throw new Failure(
@@ -49,11 +54,13 @@ final class FenceTestCommand extends ClusterCommand {
             execution.print("%s would reboot. Nothing runs there.".formatted(target));
             return ExitCodes.LIVE;
         }
+        String afterwards =
+                NextStep.undrain(cluster.snapshot(), List.of(target)).after("When it is up again");
         Duration took =
                 new FencingExecution(cluster, change, execution).fence(target, FenceAction.REBOOT);
         execution.print(
-                "%s can be fenced: it took %d s. When it is up again: systole undrain %s"
-                        .formatted(target, took.toSeconds(), target));
+                "%s can be fenced: it took %d s. %s"
+                        .formatted(target, took.toSeconds(), afterwards));
         return CommandLine.ExitCode.OK;
     }
 }

@@ -17,6 +17,7 @@ import io.systole.cli.request.DrainCommand;
 import io.systole.cli.request.MigrateCommand;
 import io.systole.cli.request.PinCommand;
 import io.systole.cli.request.ResourceCommand;
+import io.systole.cli.request.ShutdownCommand;
 import io.systole.cli.request.UndrainCommand;
 import io.systole.cli.request.WaitCommand;
 import io.systole.cli.status.DoctorCommand;
@@ -56,6 +57,7 @@ public final class ClusterCommands {
         commands.put("doctor", () -> new DoctorCommand(access).command());
         commands.put("drain", () -> new DrainCommand(access).command());
         commands.put("undrain", () -> new UndrainCommand(access).command());
+        commands.put("shutdown", () -> new ShutdownCommand(access).command());
         commands.put("balance", () -> new BalanceCommand(access).command());
         commands.put("migrate", () -> MigrateCommand.live(access).command());
         commands.put(

@@ -2,6 +2,7 @@ package io.systole.cli.maintenance;
 
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Terminal;
+import io.systole.cli.request.ReadyCommand;
 import io.systole.control.workflow.MaintenanceRun.Remark;
 import io.systole.control.workflow.RunOptions;
 import io.systole.model.NodeName;
@@ -13,7 +14,8 @@ import java.util.Optional;
 /// @param command a shell command with `{}` for the host's name; if empty, the operator at the terminal does the work. The
 ///                command is not stored in the cluster, where others could read or change it
 /// @param reboots whether the host is rebooted afterwards, unless the command has done that
-record HostWork(Optional<String> command, boolean reboots) {
+/// @param ready what must succeed before each drain
+record HostWork(Optional<String> command, boolean reboots, Optional<ReadyCommand> ready) {
     /// The exit code of ssh if its host goes down.
     private static final int DISCONNECTED = 255;
 
@@ -27,10 +29,10 @@ record HostWork(Optional<String> command, boolean reboots) {
     record Unfinished(Remark how, String sentence, boolean mayBeReboot) {}
 
     /// Creates the work for a `systole` process that drives the run. Manual work needs a terminal at which to confirm it.
-    static HostWork of(Optional<String> command, boolean reboots) {
+    static HostWork of(Optional<String> command, boolean reboots, Optional<ReadyCommand> ready) {
         if (command.isEmpty() && !reboots && !Terminal.isInteractive())
             throw new Failure(Failure.USAGE, "Without a terminal, --work COMMAND is needed.");
-        return new HostWork(command, reboots);
+        return new HostWork(command, reboots, ready);
     }
 
     /// Returns the options to store with the run in the CIB.
@@ -38,14 +40,19 @@ record HostWork(Optional<String> command, boolean reboots) {
     /// @param hasCommand whether this `systole` process drives the run, with or without a shell [#command]. It then
     ///     holds the [RunLease], by which the cluster notices its end
     RunOptions runOptions(boolean hasCommand) {
-        return new RunOptions(reboots, command.isPresent(), hasCommand);
+        return new RunOptions(reboots, command.isPresent(), hasCommand, ready.isPresent());
     }
 
     /// Returns the command line that resumes a run with this work.
     String resumption() {
         return "systole maintenance resume"
                 + (reboots ? " --reboot" : "")
-                + command.map(it -> " --work '" + it.replace("'", "'\\''") + "'").orElse("");
+                + option("--work", command)
+                + option("--ready", ready.map(ReadyCommand::command));
+    }
+
+    private static String option(String name, Optional<String> value) {
+        return value.map(it -> " %s '%s'".formatted(name, it.replace("'", "'\\''"))).orElse("");
     }
 
     /// Runs the work on the host and waits for it; returns empty if it succeeded.

@@ -5,7 +5,9 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.InterruptMessage;
+import io.systole.cli.request.ReadyCommand;
 import io.systole.cli.request.RequestExecution;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.execution.OperatedCluster;
@@ -122,6 +124,12 @@ final class MaintenanceDriver {
                     planAgain();
                     continue;
                 }
+                if (progress instanceof Progress.Done
+                        && work.ready().isPresent()
+                        && MaintenanceRun.next(cluster.document()).isPresent()) {
+                    if (!beginTurn(work.ready().get(), deadline)) return timeIsUp();
+                    continue;
+                }
                 Optional<NodeName> host = hostReadyForWork(cluster.view());
                 if (progress instanceof Progress.Done(var sentence) && host.isEmpty()) {
                     execution.print(sentence);
@@ -134,6 +142,22 @@ final class MaintenanceDriver {
                 undrain(host.get());
             }
         }
+    }
+
+    /// Drains the next host once the command of `--ready` succeeds, and returns false if the time is up first.
+    private boolean beginTurn(ReadyCommand ready, Instant deadline) throws InterruptedException {
+        Optional<NodeName> host = MaintenanceRun.dueHost(cluster.view());
+        if (host.isEmpty()) return true;
+        if (!ready.await(host.get(), cluster, execution, deadline)) return false;
+        ClusterView view = cluster.view();
+        if (MaintenanceRun.dueHost(view).equals(host)) {
+            ClusterReply reply =
+                    cluster.change(view.document(), MaintenanceRun.nextTurn(view).orElseThrow());
+            // After a concurrent change the turn is tried again.
+            if (CibValues.hasSameConfiguration(view.document(), cluster.document()))
+                reply.ifRefused(Failure::refusedByCluster);
+        }
+        return true;
     }
 
     /// Records in the CIB that the work was interrupted, unless the run awaits the host's reboot. That reboot may be
@@ -193,7 +217,7 @@ final class MaintenanceDriver {
                 .filter(host -> run.get(host) == State.WORKING);
     }
 
-    /// Returns the progress of the run. It is `Done` when a host is ready for its work, or the run is paused or complete.
+    /// Returns the progress of the run. It is `Done` when a host is ready for its work or for `--ready`, or the run is paused or complete.
     /// `Done` only ends the wait: [#follow] then distinguishes these cases by the CIB.
     private Progress progressToNextWork(ClusterView view) {
         boolean isPausedForUnhealthyVms = !RunOptions.pausedFor(view.document()).isEmpty();
@@ -220,7 +244,11 @@ final class MaintenanceDriver {
                                     + "\nTo continue without it: systole maintenance skip && "
                                     + work.resumption())
                     : new Progress.UnderWay("");
-        if (!view.isSettled() || run.containsValue(State.WAITING)) return new Progress.UnderWay("");
+        if (work.ready().isPresent() && MaintenanceRun.dueHost(view).isPresent())
+            return new Progress.Done("");
+        if (!view.isSettled() || run.containsValue(State.WAITING))
+            return new Progress.UnderWay(
+                    MaintenanceText.awaitedStorage(view.snapshot()).orElse(""));
         return run.containsValue(State.PAUSED)
                 ? new Progress.Done("The run is paused. To continue: " + work.resumption())
                 : new Progress.Done("The maintenance run is complete.");

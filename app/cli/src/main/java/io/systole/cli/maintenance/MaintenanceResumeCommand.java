@@ -3,20 +3,24 @@ package io.systole.cli.maintenance;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
+import io.systole.cli.request.ReadyCommand;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.plan.RunPlan;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.RunOptions;
+import java.util.Optional;
 import picocli.CommandLine;
 
 /// `systole maintenance resume`: continues a maintenance run that was paused or interrupted.
 final class MaintenanceResumeCommand extends ClusterCommand {
     private final Value<String> work = MaintenanceRunCommand.work(options);
     private final Options.Flag reboot = MaintenanceRunCommand.reboot(options);
+    private final Value<String> ready = ReadyCommand.option(options);
     private final ChangeOptions change = new ChangeOptions(options);
 
     MaintenanceResumeCommand(ClusterAccess access) {
@@ -30,6 +34,7 @@ final class MaintenanceResumeCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        Optional<ReadyCommand> readyCommand = ready.given().map(ReadyCommand::new);
         var cluster = connect();
         var execution = new RequestExecution(cluster, change, this);
         var requests = new MaintenanceRequests(cluster, change.reason.given());
@@ -39,8 +44,8 @@ final class MaintenanceResumeCommand extends ClusterCommand {
         // reach.
         var hostWork =
                 change.noWait.isGiven() || change.plan.isGiven()
-                        ? new HostWork(work.given(), reboots)
-                        : HostWork.of(work.given(), reboots);
+                        ? new HostWork(work.given(), reboots, readyCommand)
+                        : HostWork.of(work.given(), reboots, readyCommand);
         if (change.plan.isGiven()) requests.status().forEach(execution::print);
         else if (MaintenanceRun.of(cluster.document()).isEmpty())
             MaintenanceRunCommand.fail(MaintenanceRequests.NO_RUN);
@@ -55,6 +60,10 @@ final class MaintenanceResumeCommand extends ClusterCommand {
             print(change.format.render(plan::reports));
             return ExitCodes.of(plan.verdict());
         }
+        if (runOptions.asksIfReady() && readyCommand.isEmpty())
+            throw new Failure(
+                    Failure.USAGE,
+                    "The run was begun with --ready. That command is not kept: give it again, or `--ready true` to go on without it.");
         var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, cluster.document());
         if (change.noWait.isGiven()) {

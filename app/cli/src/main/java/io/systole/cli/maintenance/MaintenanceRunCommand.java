@@ -8,6 +8,7 @@ import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
 import io.systole.cli.request.ChangeOptions;
+import io.systole.cli.request.ReadyCommand;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.execution.OperatedCluster;
@@ -29,6 +30,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
                     "The hosts, in this order. With --reboot, the host on which the command runs comes last.");
     private final Value<String> work = work(options);
     private final Options.Flag reboot = reboot(options);
+    private final Value<String> ready = ReadyCommand.option(options);
     private final ChangeOptions change = new ChangeOptions(options).withForce(options);
 
     MaintenanceRunCommand(ClusterAccess access) {
@@ -58,6 +60,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        Optional<ReadyCommand> readyCommand = ready.given().map(ReadyCommand::new);
         var cluster = connect();
         var execution = new RequestExecution(cluster, change, this);
         List<NodeName> names = inOrder(cluster, execution);
@@ -78,11 +81,12 @@ final class MaintenanceRunCommand extends ClusterCommand {
         // before any work, so it needs no terminal.
         var hostWork =
                 change.noWait.isGiven()
-                        ? new HostWork(work.given(), reboot.isGiven())
-                        : HostWork.of(work.given(), reboot.isGiven());
+                        ? new HostWork(work.given(), reboot.isGiven(), readyCommand)
+                        : HostWork.of(work.given(), reboot.isGiven(), readyCommand);
         // `MaintenanceDriver` leads the run to its end, and holds a lease that shows the cluster
         // that this command is alive. Refuse a second run before it takes the first run's lease.
         requests.objection().ifPresent(MaintenanceRunCommand::fail);
+        if (readyCommand.isPresent()) readyCommand.get().verify(names.getFirst());
         var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, MaintenanceRun.begin(cluster.document(), names));
         if (change.noWait.isGiven()) {

@@ -102,7 +102,8 @@ final class AnswersJson {
     }
 
     private static String effect(Consequences then) {
-        return then.effect() + then.interruptions().map("; "::concat).orElse("");
+        return then.effect()
+                + then.without(then.besides()::contains).sideEffects().map("; "::concat).orElse("");
     }
 
     private static List<Map<String, Object>> obstacles(

@@ -120,7 +120,9 @@ public final class AuditText {
                                     : " (for %d of %d)".formatted(tried.avoided(), tried.of());
                     text.labelled(
                                     indent + "Fix" + part + ": ",
-                                    (display.verbose() ? fix.summary() : fix.text()) + ".")
+                                    (display.verbose() ? fix.summary() : fix.text())
+                                            + "."
+                                            + problem.rest())
                             .commands(indent + "  ", fix.steps());
                 });
     }

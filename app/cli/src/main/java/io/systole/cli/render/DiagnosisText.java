@@ -2,6 +2,7 @@ package io.systole.cli.render;
 
 import io.systole.control.diagnosis.Finding;
 import io.systole.control.status.ClusterStatus;
+import io.systole.control.status.Protection;
 import io.systole.control.text.Display;
 import io.systole.control.text.WrappedText;
 import java.util.List;
@@ -13,11 +14,20 @@ public final class DiagnosisText {
     public static String render(ClusterStatus status, List<Finding> findings, Display display) {
         var text =
                 new WrappedText(display)
-                        .paragraph(status.protection().sentence())
+                        .paragraph(verdict(status.protection(), findings))
                         .paragraph(count(findings));
         int number = 0;
         for (Finding finding : findings) add(text, ++number, finding, display);
         return text.toString();
+    }
+
+    /// `status` only simulates the clean loss of each host, so a danger that it does not examine overrules it.
+    private static String verdict(Protection protection, List<Finding> findings) {
+        return protection.level() == Protection.Level.PROTECTED
+                        && findings.stream()
+                                .anyMatch(it -> it.severity() == Finding.Severity.DANGER)
+                ? "At risk: all VMs run, but the configuration has a danger."
+                : protection.sentence();
     }
 
     static void add(WrappedText text, int number, Finding finding, Display display) {

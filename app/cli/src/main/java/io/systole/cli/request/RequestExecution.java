@@ -88,7 +88,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
         watcher.scope().add(request, cluster.document());
         // An objection means that there is nothing to change, as for a host that is drained
         // already. The command still waits for the result.
-        Optional<String> objection = request.objection(cluster.document(), isForced());
+        Optional<String> objection = request.advisedObjection(cluster.snapshot(), isForced());
         objection.ifPresent(this::print);
         if (objection.isEmpty()) {
             if (!awaitReady(request, deadline))

@@ -184,7 +184,8 @@ class DevClusterTest {
 
         var blocked = assertInstanceOf(HostState.Blocked.class, dev.view().host(XEN1));
         assertEquals(
-                "clean up domU1: `systole cleanup domU1`", blocked.remaining().getFirst().remedy());
+                "clean up domU1; this also starts domU2: `systole cleanup domU1`",
+                blocked.remaining().getFirst().remedy());
         dev.cluster().cleanUp("domU1");
         settle();
         assertInstanceOf(HostState.Empty.class, dev.view().host(XEN1));

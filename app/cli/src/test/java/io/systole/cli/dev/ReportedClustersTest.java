@@ -10,6 +10,8 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -229,5 +231,125 @@ class ReportedClustersTest {
         assertShown("cad has arrived on n2", "0 stops");
         for (String wrong : List.of("prefers n1", "final scores"))
             assertFalse(Output.shows(out.toString(), wrong), out::toString);
+    }
+
+    @Test
+    void aStartAfterOnFailStopNamesTheCleanUp() {
+        dev("guest-off-on-fail-stop", "destroy erp n1", "wait 120", "why erp", "start erp");
+        assertShown(
+                "because erp may not run on n1 until it is cleaned up (on-fail=stop)",
+                "then clean up erp there: `systole cleanup erp n1`");
+    }
+
+    @Test
+    void aDiskNeedsBothOfItsConstraints() throws IOException {
+        dev("drbd-ordered-after-start", "doctor");
+        dev(
+                variant(
+                        "drbd-ordered-after-start",
+                        "first=\"erp-a-clone\"",
+                        "first=\"files-b-clone\""),
+                "doctor");
+        dev(
+                variant(
+                        "drbd-ordered-after-start",
+                        "first=\"erp-a-clone\" first-action=\"start\"",
+                        "first=\"files-b-clone\" first-action=\"promote\""),
+                "doctor");
+        assertShown(
+                "erp and files may start before the promotion",
+                "Nothing orders erp after the promotion of erp-a-clone",
+                "<rsc_order id=\"erp-after-promoted-erp-a-clone\"",
+                "Nothing keeps erp on the host where files-b-clone is promoted");
+    }
+
+    @Test
+    void freezeOnTwoHostsComesWithItsCondition() {
+        dev("xen-two-primaries", "doctor");
+        assertShown(
+                "Warning: The cluster ignores", "use freeze only with two_node or a quorum device");
+        assertFalse(out.toString().contains("Danger"), out::toString);
+    }
+
+    @Test
+    void aDrainOfAllHostsNamesTheShutdown() {
+        dev("ups", "drain n1 n2 n3 --plan");
+        assertShown("To stop the whole cluster: systole shutdown");
+    }
+
+    @Test
+    void anUnusedShareThatWouldFenceAllHostsIsNamedUntilItBlocks() throws IOException {
+        dev(
+                variant(
+                        "unused-share-healthy",
+                        "id=\"iso-op2\"",
+                        "id=\"iso-op2\" on-fail=\"block\""),
+                "doctor");
+        dev("ups", "doctor");
+        assertFalse(out.toString().contains("A failed stop"), out::toString);
+        dev("unused-share-healthy", "doctor");
+        assertShown(
+                "A failed stop of iso, which no VM depends on, would fence each host",
+                "on-fail=\"block\"");
+    }
+
+    @Test
+    void anNfsServerRunsUntilItsNextHostHasUnmounted() {
+        dev("nfs-server-in-cluster", "drain n1");
+        assertTrue(
+                out.toString()
+                        .matches(
+                                "(?s).*web has arrived.*store is stopped on n3.*nas-ip is stopped.*"),
+                out::toString);
+        assertFalse(out.toString().contains("finite score"), out::toString);
+    }
+
+    @Test
+    void theRefusalForAnUnmanagedVmNamesTheWayOut() {
+        dev("backup-hold", "maintenance on db", "drain n2");
+        assertShown("To move it: set is-managed=true on db: `systole maintenance off db`");
+    }
+
+    @Test
+    void soManyVmsBootAtATimeAsTheLimitAllows() throws IOException {
+        dev(
+                variant(
+                        "boot-storm",
+                        "</cluster_property_set>",
+                        "<nvpair id='limit' name='start-limit' value='3'/></cluster_property_set>"),
+                "wait 300",
+                "kill n1",
+                "wait 300");
+        var byTime =
+                out.toString()
+                        .lines()
+                        .filter(it -> it.matches("\\S+ +v\\d is started on n2."))
+                        .collect(
+                                Collectors.groupingBy(
+                                        it -> it.substring(0, 5),
+                                        TreeMap::new,
+                                        Collectors.counting()));
+        assertEquals(List.of(3L, 3L, 2L), List.copyOf(byTime.values()), out::toString);
+    }
+
+    @Test
+    void aGroupOfVmsIsShownAsADependency() {
+        dev("vms-in-one-group", "depend", "doctor");
+        assertShown(
+                "restarts with them: guests: first, second, third",
+                "makes second and third depend on first, and reboot with it");
+    }
+
+    @Test
+    void aDangerIsNeverBelowProtected() throws IOException {
+        dev(
+                variant(
+                        "ups",
+                        "</cluster_property_set>",
+                        "<nvpair id='quorum' name='no-quorum-policy' value='ignore'/></cluster_property_set>"),
+                "doctor");
+        assertShown(
+                "At risk: all VMs run, but the configuration has a danger.",
+                "Danger: The cluster ignores");
     }
 }

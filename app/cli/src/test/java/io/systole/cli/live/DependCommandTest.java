@@ -274,6 +274,8 @@ class DependCommandTest extends TextbookCommands {
                     mail (start-only)
                     web
                       front
+                In a group, each member depends on those before it, and restarts with them:
+                  front: vip, proxy
                 On different hosts:
                   mail is kept from web (if possible)
                 """,

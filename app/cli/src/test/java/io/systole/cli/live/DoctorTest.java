@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
+import io.systole.control.view.Snapshot;
+import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.simulated.Fault;
 import io.systole.simulated.Faults;
 import io.systole.simulated.SimulatedCluster;
+import io.systole.simulator.remedy.Advisor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -196,7 +199,7 @@ class DoctorTest extends SimulatedCommands {
     void optionsThatHurtOneDayAreNamed() {
         cluster = started(document -> CibValues.withOption(document, "no-quorum-policy", "ignore"));
         isFound(
-                11,
+                10,
                 "The cluster ignores the loss of its quorum.",
                 "crm_attribute --type crm_config --name no-quorum-policy --update freeze");
     }
@@ -286,5 +289,18 @@ class DoctorTest extends SimulatedCommands {
                 CibValues.withOption(cluster.document(), "dc-version", "2.1.2"));
         type("doctor");
         assertReported("migration-check has no effect on domU1");
+    }
+
+    @Test
+    void twoHostsKeepIgnoringAQuorumThatALossWouldEnd() {
+        cluster = started(document -> CibValues.withOption(document, "no-quorum-policy", "ignore"));
+        var plan =
+                new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY).schedule();
+        for (boolean hasTwoNode : List.of(true, false))
+            assertEquals(
+                    hasTwoNode,
+                    Advisor.of(plan, hasTwoNode)
+                            .confirm(it -> it.option("no-quorum-policy", "freeze"))
+                            .isPresent());
     }
 }

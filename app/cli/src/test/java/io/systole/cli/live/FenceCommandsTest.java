@@ -27,7 +27,7 @@ class FenceCommandsTest extends SimulatedCommands {
         assertEquals(0, type("fence status"));
         assertReported("xen2  fence-xen2  not since the cluster started");
         assertEquals(12, type("fence test xen2"));
-        assertTrue(err.contains("First: systole drain xen2"), err);
+        assertTrue(err.contains("To test it, drain xen2"), err);
         type("drain xen2");
         assertEquals(0, type("fence test xen2"));
         assertReported("xen2 can be fenced: it took ");

@@ -38,6 +38,15 @@ abstract class TextbookCommands extends SimulatedCommands {
         change(SimulatedCommands::withoutHomes);
     }
 
+    /// Replaces the cluster by one that somebody has reported, with `systoled` on its hosts.
+    void startReported(String name) throws IOException {
+        try (var in =
+                TextbookCommands.class.getResourceAsStream("/reported/%s.xml".formatted(name))) {
+            Element document = ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(in, name)).root();
+            cluster = started(_ -> document);
+        }
+    }
+
     void pass(int seconds) {
         cluster.runTo(cluster.now().plusSeconds(seconds));
     }

@@ -55,7 +55,7 @@ class ReportedAnswersTest {
         assertReported(
                 "simulate vm-on-single-primary --standby n1 --policy continuity --why erp",
                 "only one instance may be promoted",
-                "set on-drain=relocate on erp; this interrupts r0 and erp",
+                "set on-drain=relocate on erp; this interrupts erp",
                 "!Or:");
     }
 
@@ -535,5 +535,92 @@ class ReportedAnswersTest {
                 "!0 are free",
                 "!take its room");
         assertReported("audit xen-no-capacity", "erp and wiki should run, but will be stopped");
+    }
+
+    @Test
+    void aPartnerThatMustBeAvoidedIsTheCauseWhicheverWayTheConstraintPoints() {
+        assertReported(
+                "simulate migrate-onto-partner --why-not dns1=n3",
+                "dns1 will not run on n3. because dns1 must not run where dns2 does (constraint 'dns-apart')",
+                "!-300");
+    }
+
+    @Test
+    void aColocationThatTheHostSatisfiesIsNoCause() {
+        assertReported(
+                "simulate two-lvs-at-once --policy continuity --standby n1 --why erp --verbose",
+                "the start of lv-erp on n2 failed",
+                "!may not run on n2: colocation",
+                "!this interrupts");
+    }
+
+    @Test
+    void anOrderingAfterTheStartOfADiskIsFixedForAllVms() {
+        assertReported(
+                "audit drbd-ordered-after-start",
+                "erp and files may start before the promotion",
+                "id=\"erp-a-clone-then-erp\" first-action=\"promote\" then-action=\"start\"",
+                "id=\"files-a-clone-then-files\" first-action=\"promote\"");
+    }
+
+    @Test
+    void instancesThatEndWithTheirHostAreNoOutages() {
+        assertReported(
+                "audit xen-two-primaries", "n1 1 outage, avoidable 1 outage none", "!Danger");
+    }
+
+    @Test
+    void storageThatIsAwayStopsNothingAndIsNotBlamedOnADrain() {
+        assertReported(
+                "simulate nas-away-on-all-hosts --policy continuity --why db",
+                "Nothing happens to db",
+                "db is left alone: store");
+        assertReported(
+                "audit nas-away-on-all-hosts",
+                "store does not answer on any host",
+                "The policy continuity waits instead",
+                "!is drained");
+    }
+
+    @Test
+    void aFixCoversAllVmsWithItsCauseOrNamesTheOthers() {
+        assertReported(
+                "audit lock-of-dead-host",
+                "pcs resource cleanup dns pcs resource cleanup wiki",
+                "failure-timeout");
+        assertReported("simulate lock-of-dead-host --why dns", "The same is needed for wiki.");
+    }
+
+    @Test
+    void aGivenAttributeWinsOverTheTransientOne() {
+        assertReported(
+                "simulate overload-rule --policy continuity --node-attribute n1:load-state=high --why db",
+                "db migrates live from n1");
+    }
+
+    @Test
+    void theRepairBehindARuleNamesTheRule() {
+        assertReported(
+                "simulate overload-and-host-lost --policy continuity --fail n1 --why db",
+                "so that the rule of 'db-off-busy' no longer applies");
+    }
+
+    @Test
+    void aMountIsAbsentFromItsServerByDesign() {
+        assertReported("audit nfs-server-in-cluster", "No problems found");
+        assertReported(
+                "simulate nfs-server-in-cluster --why store",
+                "must not run where nas does",
+                "!finite score");
+    }
+
+    @Test
+    void theOnlyCurrentCopyIsNotDrained() {
+        assertReported(
+                "simulate drbd-still-syncing --standby n2",
+                "n2 has the only current data of r0",
+                "!* Stop");
+        assertReported(
+                "audit drbd-still-syncing", "n2 can NOT be emptied", "the only current data of r0");
     }
 }

@@ -142,6 +142,10 @@ public final class HistoryEntry implements Attributed {
         return !isPending() && status != ExecutionStatus.CANCELLED.code();
     }
 
+    public boolean hasTimedOut() {
+        return status == ExecutionStatus.TIMED_OUT.code();
+    }
+
     /// Whether the agent has exited with 0.
     public boolean succeeded() {
         return exitCode == ExitCode.OK && status == ExecutionStatus.DONE.code();

@@ -25,6 +25,8 @@ final class ClusterOptionValidator {
 
         record Percent() implements Type {}
 
+        record Count() implements Type {}
+
         record Any() implements Type {}
     }
 
@@ -72,7 +74,9 @@ final class ClusterOptionValidator {
                         "cluster-delay",
                         "crmd-integration-timeout",
                         "crmd-finalization-timeout",
-                        "crmd-transition-delay")) {
+                        "crmd-transition-delay",
+                        "storage-wait",
+                        "boot-time")) {
             TYPES.put(name, new Type.Time());
         }
         for (String name :
@@ -107,6 +111,7 @@ final class ClusterOptionValidator {
                 "custom");
         oneOf("scheduling-policy", "pacemaker", "continuity");
         oneOf("balance", "off", "auto");
+        TYPES.put("start-limit", new Type.Count());
         TYPES.put("balance-cpu", new Type.Percent());
         TYPES.put("balance-memory", new Type.Percent());
         oneOf("placement-strategy", "default", "utilization", "minimal", "balanced");
@@ -225,7 +230,18 @@ final class ClusterOptionValidator {
                             subject + ": '" + value + "' is not a number from 1 to 100",
                             IGNORED);
             }
+            case Type.Count() -> checkCount(pair, subject, problems);
             case Type.Any() -> {}
         }
+    }
+
+    static void checkCount(Element pair, String subject, ProblemCollector problems) {
+        String value = pair.attribute("value", "");
+        if (!value.strip().matches("\\d{1,9}"))
+            problems.warning(
+                    pair,
+                    subject + ": '" + value + "' is not a whole number",
+                    "There is no limit.",
+                    "Write for example 2, or 0 for no limit.");
     }
 }

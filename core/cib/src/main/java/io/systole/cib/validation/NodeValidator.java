@@ -29,6 +29,13 @@ final class NodeValidator {
                     TYPES,
                     "It is ignored, and so are all nodes after it.");
             problems.score(Severity.WARNING, node, "score", "The score is ignored.");
+            node.selfAndDescendants()
+                    .filter(it -> it.attribute("name", "").equals("start-limit"))
+                    .forEach(it ->
+                            ClusterOptionValidator.checkCount(
+                                    it,
+                                    "start-limit of " + node.attribute("uname", node.id()),
+                                    problems));
             Element earlier = byName.putIfAbsent(node.attribute("uname", node.id()), node);
             if (earlier == null) continue;
             problems.warning(

@@ -65,6 +65,7 @@ final class ResourceValidator {
                     "migration-max-pause",
                     "migration-check",
                     "service-check",
+                    "boot-time",
                     "service-check-timeout",
                     "on-migration-check-fail");
     private static final AllowedValues MULTIPLE_ACTIVE =
@@ -294,7 +295,7 @@ final class ResourceValidator {
                             "The nearest such number is used, or else the default.",
                             "It sets how often a failed monitor is repeated.");
             }
-            case "failure-timeout" -> {
+            case "failure-timeout", "boot-time" -> {
                 if (Interval.parse(value).isEmpty()) {
                     problems.warning(
                             pair,

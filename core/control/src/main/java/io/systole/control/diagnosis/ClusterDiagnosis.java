@@ -36,6 +36,7 @@ public final class ClusterDiagnosis {
                     InstallationDiagnostic::examine,
                     ConstraintDiagnostic::examine,
                     CloneDiagnostic::examine,
+                    MountDiagnostic::examine,
                     CibDiagnostic::examine);
 
     /// The largest product of hosts and VMs for which each host's drain and loss are simulated. That takes some seconds.

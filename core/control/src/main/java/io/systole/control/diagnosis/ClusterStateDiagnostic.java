@@ -1,5 +1,6 @@
 package io.systole.control.diagnosis;
 
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.edit.CibValues;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.status.HostFencing;
@@ -15,9 +16,9 @@ import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
-import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Fix;
+import io.systole.simulator.remedy.Goal;
 import io.systole.simulator.remedy.Remedy;
 import io.systole.simulator.remedy.RemedyFactory;
 import java.util.ArrayList;
@@ -60,15 +61,30 @@ public final class ClusterStateDiagnostic {
                 .toList();
     }
 
-    /// Returns the [#present] dangers, and the risk that two hosts fence each other.
+    /// Returns the [#present] dangers, the risk that two hosts fence each other, and disks that the constraints don't protect.
     List<Finding> all() {
-        return Stream.concat(present().stream(), FenceRaceDiagnostic.in(cluster, advisor).stream())
+        return Stream.of(
+                        present().stream(),
+                        FenceRaceDiagnostic.in(cluster, advisor).stream(),
+                        new DiskTieDiagnostic(cluster, advisor).findings())
+                .flatMap(it -> it)
                 .toList();
     }
 
     /// Returns the findings that explain why `status` does not call the cluster protected.
     List<Finding> present() {
-        return Stream.of(activeTwice(), maintenanceMode(), noQuorum(), noFencing())
+        if (ClusterShutdown.isInForce(cluster.document()))
+            return List.of(
+                    Finding.warning(
+                            "`systole shutdown` is in force.",
+                            "Nothing starts, and no host is fenced, until all hosts have rebooted or it is cancelled.",
+                            NextStep.Known.CANCEL_SHUTDOWN.with()));
+        return Stream.of(
+                        activeTwice(),
+                        maintenanceMode(),
+                        noQuorum(),
+                        MountDiagnostic.outages(cluster, advisor),
+                        noFencing())
                 .flatMap(it -> it)
                 .toList();
     }
@@ -78,6 +94,7 @@ public final class ClusterStateDiagnostic {
     private Optional<Finding> unexpectedlyDown() {
         Observation state = cluster.observe();
         if (state.isInMaintenanceMode()
+                || ClusterShutdown.isInForce(cluster.document())
                 || noQuorum().findAny().isPresent()
                 || (state.isFencingEnabled() && !state.configured().hasFenceDevice()))
             return Optional.empty();
@@ -96,21 +113,55 @@ public final class ClusterStateDiagnostic {
                                         && !cluster.cib().resources().isFenceDevice(it))
                         .toList();
         if (down.isEmpty()) return Optional.empty();
-        AdvisedAnswer<Why> why = advisor.why(down.getFirst()).getFirst();
+        Why why = plan.explanation().why(down.getFirst()).getFirst();
+        List<Goal> goals =
+                down.stream().<Goal>map(it -> new Goal.Runs(it, /* copies= */ 1)).toList();
+        Optional<Fix> ofFirst = advisor.advised(why).fix();
+        // A fix for all must not be more drastic than that for the first.
+        Optional<Fix> fix =
+                ofFirst.flatMap(first ->
+                                advisor.fix(new Goal.All(goals))
+                                        .filter(it -> it.harm() == first.harm()))
+                        .or(() -> ofFirst);
         return Optional.of(
                 Finding.danger(
                         "%s should run, but %s."
                                 .formatted(
                                         NameList.and(down),
-                                        why.answer().outcome().before().isEmpty()
+                                        why.outcome().before().isEmpty()
                                                 ? (down.size() == 1 ? "stays down" : "stay down")
                                                 : "will be stopped"),
-                        "Cause: %s.%s"
+                        "Cause: %s.%s%s"
                                 .formatted(
-                                        Cause.inBrief(
-                                                why.answer().causes().stream().limit(1).toList()),
-                                        why.fix().map(it -> " Fix: " + it.text() + ".").orElse("")),
-                        NextStep.of(why.fix())));
+                                        Cause.inBrief(why.causes().stream().limit(1).toList()),
+                                        fix.map(it -> " Fix: " + it.text() + "." + rest(it, down))
+                                                .orElse(""),
+                                        retryHint(why)),
+                        NextStep.of(fix)));
+    }
+
+    private String rest(Fix fix, List<String> down) {
+        var left =
+                down.stream()
+                        .filter(it -> !advisor.reaches(fix, new Goal.Runs(it, /* copies= */ 1)))
+                        .toList();
+        return left.isEmpty()
+                ? ""
+                : " That does not start %s: see `systole why %s`."
+                        .formatted(NameList.and(left), left.getFirst());
+    }
+
+    private String retryHint(Why why) {
+        boolean neverRetries =
+                Cause.reasons(why.causes()).stream()
+                        .anyMatch(it ->
+                                it instanceof Reason.TooManyFailures failed
+                                        && cluster.observe()
+                                                .metaAttribute(failed.resource(), "failure-timeout")
+                                                .isEmpty());
+        return neverRetries
+                ? " With a failure-timeout, the cluster would try again by itself."
+                : "";
     }
 
     /// Reports each resource that is active on several hosts. Its causes may name other such resources, which are skipped.

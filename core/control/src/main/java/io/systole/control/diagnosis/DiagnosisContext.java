@@ -44,7 +44,13 @@ public record DiagnosisContext(
                 audit,
                 schedulers,
                 isRecorded,
-                Advisor.of(snapshot.schedule()));
+                Advisor.of(snapshot.schedule(), quorumOutlastsLoss(snapshot)));
+    }
+
+    /// Two hosts keep the quorum after a loss only with `two_node` or a quorum device.
+    static boolean quorumOutlastsLoss(Snapshot cluster) {
+        return cluster.clusterNodes().size() != 2
+                || cluster.votes().filter(it -> it.isTwoNode() || it.device() > 0).isPresent();
     }
 
     /// Returns the change as a next step, if the [Advisor]'s simulation accepts it.

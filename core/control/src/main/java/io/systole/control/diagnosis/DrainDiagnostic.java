@@ -44,7 +44,7 @@ final class DrainDiagnostic {
                 "Cause: "
                         + problem.cause()
                         + "."
-                        + fix.map(it -> " Fix: " + it.text() + ".").orElse(""),
+                        + fix.map(it -> " Fix: " + it.text() + "." + problem.rest()).orElse(""),
                 NextStep.of(fix));
     }
 }

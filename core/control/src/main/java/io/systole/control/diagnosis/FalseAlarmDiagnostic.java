@@ -1,10 +1,12 @@
 package io.systole.control.diagnosis;
 
 import io.systole.control.status.NextStep;
+import io.systole.model.NameList;
 import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.scheduler.observe.UnconfirmedFailureState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.function.Consumer;
 
 /// Finds monitors that have raised a false alarm in the last week, for `systole doctor`.
@@ -16,9 +18,31 @@ final class FalseAlarmDiagnostic {
 
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
         Instant oldest = cluster.snapshot().now().minus(LATELY);
+        var alarms = new ArrayList<UnconfirmedFailureState.Refuted>();
         for (UnconfirmedFailureState alarm : cluster.snapshot().observe().unconfirmedFailures())
             if (alarm instanceof UnconfirmedFailureState.Refuted refuted
-                    && refuted.before().isAfter(oldest)) found.accept(finding(refuted));
+                    && refuted.before().isAfter(oldest)) alarms.add(refuted);
+        var single = alarms.stream().filter(it -> it.inARow() == 1).toList();
+        if (single.size() > 1) {
+            alarms.removeAll(single);
+            found.accept(
+                    Finding.advice(
+                            "The monitors of %s have failed on %s, and later found all running."
+                                    .formatted(
+                                            NameList.and(
+                                                    single.stream()
+                                                            .map(it -> it.resource())
+                                                            .distinct()
+                                                            .toList()),
+                                            NameList.and(
+                                                    single.stream()
+                                                            .map(it -> it.node())
+                                                            .distinct()
+                                                            .toList())),
+                            "Look for a common cause, such as storage that was away, or a busy host.",
+                            NextStep.Known.HISTORY.with(single.getFirst().resource())));
+        }
+        alarms.forEach(it -> found.accept(finding(it)));
     }
 
     private static Finding finding(UnconfirmedFailureState.Refuted alarm) {

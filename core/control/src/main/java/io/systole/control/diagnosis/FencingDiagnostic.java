@@ -1,5 +1,6 @@
 package io.systole.control.diagnosis;
 
+import io.systole.control.status.CommandAdvice;
 import io.systole.control.status.HostFencing;
 import io.systole.control.status.NextStep;
 import io.systole.model.NameList;
@@ -43,8 +44,8 @@ final class FencingDiagnostic {
                                     .formatted(NameList.and(unproven)),
                             ClusterStateDiagnostic.DOWN
                                     + " "
-                                    + HostFencing.test(unproven.getFirst())
-                                    + ".",
+                                    + new CommandAdvice(cluster::snapshot)
+                                            .toTestFencing(unproven.getFirst()),
                             NextStep.Known.DRAIN_PLAN.with(unproven.getFirst())));
     }
 }

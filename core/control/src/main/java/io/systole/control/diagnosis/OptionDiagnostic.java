@@ -2,6 +2,7 @@ package io.systole.control.diagnosis;
 
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.quorum.Votes;
+import io.systole.control.status.NextStep;
 import io.systole.model.LenientParser;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -31,6 +32,10 @@ final class OptionDiagnostic {
                         .toLowerCase(Locale.ROOT);
         if (cluster.snapshot().quorumLoss() == QuorumLoss.RESET)
             quorumWithWatchdog(cluster, quorum, found);
+        else if (quorum.equals("ignore")
+                && cluster.snapshot().clusterNodes().size() == 2
+                && cluster.snapshot().observe().isFencingEnabled())
+            found.accept(ignoredByTwoHosts(cluster));
         else if (quorum.equals("ignore"))
             found.accept(
                     Finding.danger(
@@ -46,6 +51,18 @@ final class OptionDiagnostic {
                                     .formatted(quorum),
                             "With freeze, the VMs on the remaining hosts keep running.",
                             cluster.checked(it -> it.option("no-quorum-policy", "freeze"))));
+    }
+
+    /// Between two hosts it is fencing that decides a split, and `ignore` is the older way to let the survivor go on.
+    private static Finding ignoredByTwoHosts(DiagnosisContext cluster) {
+        boolean mayFreeze = DiagnosisContext.quorumOutlastsLoss(cluster.snapshot());
+        return Finding.warning(
+                "The cluster ignores the loss of its quorum.",
+                "A host that boots while the network is split fences the other, and takes over its VMs. On two hosts, use freeze only with two_node or a quorum device in Corosync: otherwise nothing is recovered after the loss of a host."
+                        + (mayFreeze ? "" : " Set up one of them first."),
+                mayFreeze
+                        ? cluster.checked(it -> it.option("no-quorum-policy", "freeze"))
+                        : NextStep.NONE);
     }
 
     /// Examines a cluster in which SBD has only a watchdog. A host that loses the quorum then resets, whatever

@@ -6,6 +6,7 @@ import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.Dependencies;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.report.VmFinding;
 import io.systole.control.status.NextStep;
@@ -24,6 +25,7 @@ import io.systole.simulator.remedy.Remedy;
 import io.systole.simulator.remedy.RemedyFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +70,7 @@ final class VmDiagnostic {
         diagnostic.migrationOptions(found);
         diagnostic.stickiness(found);
         diagnostic.management(found);
+        diagnostic.groups(found);
         diagnostic.onChange(found);
         diagnostic.migrationChecks(found);
         diagnostic.emptyMigrationChecks(found);
@@ -279,6 +282,28 @@ final class VmDiagnostic {
                                     .formatted(NameList.and(checked), NameList.and(silent)),
                             "Without %s the VM's monitor fails there. Install Systole's package."
                                     .formatted(ServiceCheck.SCRIPT)));
+    }
+
+    /// Reports VMs that share a group, which is often meant only to keep the configuration tidy.
+    private void groups(Consumer<Finding> found) {
+        var all = new HashSet<>(idsMatching(_ -> true));
+        for (var group : Dependencies.of(cluster.snapshot().cib()).groups()) {
+            List<String> members = group.members().stream().filter(all::contains).toList();
+            if (members.size() < 2
+                    || cluster.snapshot()
+                            .observe()
+                            .metaAttribute(group.id(), "ordered")
+                            .isPresent()) continue;
+            found.accept(
+                    Finding.advice(
+                            "The group %s makes %s depend on %s, and reboot with it."
+                                    .formatted(
+                                            group.id(),
+                                            NameList.and(members.subList(1, members.size())),
+                                            members.getFirst()),
+                            "Each member needs those before it, on the same host. If the VMs are independent, take them out of the group; ordered=true on the group silences this suggestion.",
+                            NextStep.NONE));
+        }
     }
 
     private void management(Consumer<Finding> found) {

@@ -5,6 +5,7 @@ import io.systole.cib.config.ConstraintDefinition;
 import io.systole.cib.config.ConstraintDefinition.ColocationDefinition;
 import io.systole.cib.config.ConstraintDefinition.OrderDefinition;
 import io.systole.cib.config.ResourceDefinition;
+import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.config.ResourceSet;
 import io.systole.model.LenientParser;
@@ -18,8 +19,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// The ordering and colocation constraints of a CIB, with sets, tags and templates resolved to pairs of resources.
-public record Dependencies(List<Ordering> orderings, List<Colocation> colocations) {
+/// The ordering and colocation constraints of a CIB, with sets, tags and templates resolved to pairs of resources, and its groups.
+public record Dependencies(
+        List<Ordering> orderings, List<Colocation> colocations, List<OrderedGroup> groups) {
+    /// A group in which each member depends on the one before it.
+    public record OrderedGroup(String id, List<String> members) {}
+
     public enum Kind {
         MANDATORY,
         OPTIONAL,
@@ -108,7 +113,23 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
                 case ConstraintDefinition.LocationDefinition _,
                         ConstraintDefinition.TicketDefinition _ -> {}
             }
-        return new Dependencies(List.copyOf(orderings), List.copyOf(colocations));
+        var groups = new ArrayList<OrderedGroup>();
+        for (ResourceDefinition it : cib.resources().all().toList())
+            if (it instanceof GroupDefinition group
+                    && group.members().size() > 1
+                    && isOrdered(group))
+                groups.add(
+                        new OrderedGroup(
+                                group.id(),
+                                group.members().stream().map(ResourceDefinition::id).toList()));
+        return new Dependencies(
+                List.copyOf(orderings), List.copyOf(colocations), List.copyOf(groups));
+    }
+
+    static boolean isOrdered(GroupDefinition group) {
+        return group.metaAttributes().stream()
+                .flatMap(block -> block.pairs().stream())
+                .noneMatch(it -> it.name().equals("ordered") && !LenientParser.isTrue(it.value()));
     }
 
     /// Returns the orderings by which a resource starts after another.

@@ -38,6 +38,8 @@ public final class DependencyGraph {
         /// A failure of db can interrupt web.
         MAY_STOP,
         SHARES_HOST,
+        /// web runs only where db does, which may be a clone.
+        RUNS_WITH,
         /// The cluster starts db on a host before it starts web on that host.
         NEEDS_LOCALLY
     }
@@ -92,6 +94,13 @@ public final class DependencyGraph {
                 dependencies.colocations().stream()
                         .filter(it ->
                                 overlap(resource, it.resource()) || overlap(resource, it.with()))
+                        .toList(),
+                dependencies.groups().stream()
+                        .filter(it ->
+                                it.members().stream()
+                                        .anyMatch(member ->
+                                                needed.contains(member)
+                                                        || needing.contains(member)))
                         .toList());
     }
 
@@ -109,6 +118,13 @@ public final class DependencyGraph {
                     .filter(seen::add)
                     .forEach(open::add);
         return seen;
+    }
+
+    /// Whether anything starts after the primitive, or is colocated with it.
+    public boolean isNeeded(String primitive) {
+        return links.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(it -> it.on().equals(primitive));
     }
 
     public boolean isCloned(String resource) {
@@ -187,11 +203,7 @@ public final class DependencyGraph {
     /// Links each member to the one before it. The link back has only `SHARES_HOST`, which holds in both directions.
     private void add(GroupDefinition group) {
         List<String> members = parts(group.id());
-        boolean isOrdered =
-                group.metaAttributes().stream()
-                        .flatMap(block -> block.pairs().stream())
-                        .noneMatch(it ->
-                                it.name().equals("ordered") && !LenientParser.isTrue(it.value()));
+        boolean isOrdered = Dependencies.isOrdered(group);
         String cause = "group " + group.id();
         for (int i = 1; i < members.size(); i++) {
             link(
@@ -201,7 +213,10 @@ public final class DependencyGraph {
                     isOrdered
                             ? EnumSet.allOf(Effect.class)
                             : EnumSet.of(
-                                    Effect.MAY_STOP, Effect.SHARES_HOST, Effect.NEEDS_LOCALLY));
+                                    Effect.MAY_STOP,
+                                    Effect.SHARES_HOST,
+                                    Effect.RUNS_WITH,
+                                    Effect.NEEDS_LOCALLY));
             link(members.get(i - 1), members.get(i), cause, EnumSet.of(Effect.SHARES_HOST));
         }
     }
@@ -236,7 +251,7 @@ public final class DependencyGraph {
         if (!it.points().isNegative())
             link(it.resource(), it.with(), it.id(), EnumSet.of(Effect.NEEDS_LOCALLY));
         if (!it.points().isInfinity()) return;
-        link(it.resource(), it.with(), it.id(), EnumSet.of(Effect.MAY_STOP));
+        link(it.resource(), it.with(), it.id(), EnumSet.of(Effect.MAY_STOP, Effect.RUNS_WITH));
         if (!isOfHosts(it) || isCloned(it.resource()) || isCloned(it.with())) return;
         link(it.resource(), it.with(), it.id(), EnumSet.of(Effect.SHARES_HOST));
         link(it.with(), it.resource(), it.id(), EnumSet.of(Effect.SHARES_HOST));

@@ -34,17 +34,17 @@ public final class RequestedStops {
                 .filter(it -> TargetRole.isStopped(cib.root(), it));
     }
 
-    /// Explains why a resource does not run, with the next step.
+    /// Explains why a resource does not run.
     public static String explain(Element document, String resource) {
         if (TargetRole.isStopped(document, resource))
-            return "%s is stopped on request. To start it: systole start %1$s".formatted(resource);
+            return "%s is stopped on request.".formatted(resource);
         return new RequestedStops(CibReader.fromTree(document))
                 .awaitedBy(resource)
                 .map(it ->
-                        "%s does not run, because it needs %s, which is stopped on request. To start both: systole start %2$s"
+                        "%s does not run, because it needs %s, which is stopped on request."
                                 .formatted(resource, it))
                 .orElse(
-                        "%s does not run, although it is not stopped on request. `systole why %1$s` shows the cause."
+                        "%s does not run, although it is not stopped on request."
                                 .formatted(resource));
     }
 }

@@ -90,7 +90,7 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
             return Optional.of("Waiting for the hosts to elect a DC, and to join it.");
         // `WaitingText` describes the work under way. It has no text only for the probes that look
         // for a VM whose migration may still be copying.
-        if (!view.isSettled())
+        if (!view.isSettled() || !view.snapshot().observe().storageOutages().isEmpty())
             return WaitingText.of(view)
                     .or(() -> Optional.of("Waiting for the probes after a migration."));
         if (PendingChanges.hasUnfinishedRequests(view.document())

@@ -3,12 +3,14 @@ package io.systole.control.execution;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.Drain;
 import io.systole.control.history.ClusterEvent;
+import io.systole.control.request.CancelShutdown;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.DependencyRequest;
 import io.systole.control.request.DrainHosts;
 import io.systole.control.request.Request;
 import io.systole.control.request.ResourceRequest;
 import io.systole.control.request.RestoreConfiguration;
+import io.systole.control.request.ShutDownCluster;
 import io.systole.control.request.UndrainHosts;
 import io.systole.control.request.VmRequest;
 import io.systole.control.text.NameLookup;
@@ -37,7 +39,7 @@ public final class RequestScope {
             case ResourceRequest it -> resources.addAll(NameLookup.parts(document, it.resource()));
             case DependencyRequest it -> resources.addAll(it.resources());
             case VmRequest it -> resources.addAll(it.resources());
-            case RestoreConfiguration _ -> {}
+            case RestoreConfiguration _, ShutDownCluster _, CancelShutdown _ -> {}
         }
     }
 

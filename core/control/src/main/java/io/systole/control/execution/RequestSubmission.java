@@ -5,6 +5,7 @@ import io.systole.control.edit.CibValues;
 import io.systole.control.execution.RequestSubmission.Rejection.Kind;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Request;
+import io.systole.control.request.ShutDownCluster;
 import io.systole.control.view.Snapshot;
 import io.systole.control.view.UnfinishedMigrations.Danger;
 import java.util.List;
@@ -72,7 +73,8 @@ public final class RequestSubmission {
                 return checked.refusal().map(it -> new Rejection(Kind.HOPELESS, it));
             ChangePlan plan = checked.plan();
             // A change aborts the transition, which may break a running migration. Only an urgent
-            // request (`cancel`) takes that risk. Others wait before they ask for consent, and are
+            // request (`cancel`, `shutdown`) takes that risk. Others wait before they ask for
+            // consent, and are
             // then planned again, because the migration may have failed.
             var danger =
                     request.isUrgent() ? Optional.<Danger>empty() : cluster.danger(plan.changed());
@@ -85,6 +87,16 @@ public final class RequestSubmission {
             }
             // If the operator was asked, time has passed, so plan again.
             if (requester.getConsent(plan, plan.needingConsent(request))) continue;
+            Optional<String> unmarked =
+                    now.with(plan.changed())
+                            .shutdown()
+                            .filter(_ -> request instanceof ShutDownCluster)
+                            .flatMap(it -> cluster.cluster().markHosts(it.mark()).refusal());
+            if (unmarked.isPresent())
+                return Optional.of(
+                        new Rejection(
+                                Kind.REFUSED_BY_CLUSTER,
+                                "The cluster refused it: " + unmarked.get()));
             ClusterReply reply =
                     request.isUrgent()
                             ? cluster.changeAtOnce(now.document(), plan.changed())

@@ -269,8 +269,8 @@ public final class StatusTable {
                         yield colors.bad("not safe to power off · " + remaining + " in doubt");
                     if (blocked.awaitsRetry())
                         yield colors.busy("draining · waits for the next attempt");
-                    if (blocked.awaitsJob())
-                        yield colors.busy("draining · waits for a backup or block job");
+                    if (blocked.awaited().isPresent())
+                        yield colors.busy("draining · waits for " + blocked.awaited().get());
                 }
                 yield colors.bad("can't be emptied: " + remaining + stay);
             }

@@ -3,7 +3,6 @@ package io.systole.control.plan;
 import io.systole.control.plan.PlanReport.Manner;
 import io.systole.control.plan.PlanReport.PlannedOutage;
 import io.systole.control.plan.PlanReport.PlannedStep;
-import io.systole.control.plan.Timetable.TimedStep;
 import io.systole.control.view.OperatorReasonText;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
@@ -14,6 +13,8 @@ import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Fix;
+import io.systole.transition.Timetable;
+import io.systole.transition.Timetable.TimedStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,7 +35,9 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
             Duration begins,
             Set<String> resources,
             Set<String> failing) {
-        var timetable = Timetable.of(schedule.graph(), new UsualDurations(schedule));
+        var timetable =
+                Timetable.of(
+                        schedule.graph(), new UsualDurations(schedule)::of, _ -> Integer.MAX_VALUE);
         var byResource = new LinkedHashMap<String, List<TimedStep>>();
         for (TimedStep step : timetable.steps())
             if (resources.contains(step.resource()))

@@ -44,7 +44,8 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
     /// Plans a new run.
     public static RunPlan of(Snapshot cluster, List<NodeName> hosts, boolean isForced) {
         var turns = new ArrayList<Turn>();
-        Snapshot state = cluster.afterRunningWork();
+        // Each turn waits for the resyncs.
+        Snapshot state = cluster.afterRunningWork().afterResyncs();
         for (NodeName host : hosts) {
             if (!turns.isEmpty())
                 state = afterTurn(turns.getLast().refill(), turns.getLast().host());
@@ -83,7 +84,10 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         Element document = refilled.document();
         for (String resource : Drain.ran(document, host))
             document = MigrationRule.end(document, resource);
-        return refilled.with(Drain.endWithoutReturn(document, host)).atRest();
+        return refilled.with(Drain.endWithoutReturn(document, host))
+                .atRest()
+                .afterResyncs()
+                .atRest();
     }
 
     public Verdict verdict() {

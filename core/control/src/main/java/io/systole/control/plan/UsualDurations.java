@@ -6,14 +6,16 @@ import io.systole.cib.status.ResourceHistory;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
+import io.systole.transition.Step;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Estimates for a [Timetable] how long operations take: the longest duration in the hosts' histories, or else a default.
+/// Estimates for a timetable how long operations take: the longest duration in the hosts' histories, or else a default.
 final class UsualDurations {
+    private static final Duration FENCING = Duration.ofSeconds(15);
     private static final Duration MIGRATION = Duration.ofSeconds(30);
     private static final Duration VM_START = Duration.ofSeconds(15);
     private static final Duration VM_STOP = Duration.ofSeconds(25);
@@ -40,7 +42,20 @@ final class UsualDurations {
                         (one, other) -> one.compareTo(other) > 0 ? one : other);
     }
 
-    Duration of(String resource, TaskName task) {
+    Duration of(Step step) {
+        return switch (step.kind()) {
+            case PSEUDO -> Duration.ZERO;
+            case CLUSTER -> step.isFencing() ? FENCING : Duration.ZERO;
+            case RESOURCE ->
+                    step.operation().equals(Task.MONITOR)
+                            ? Duration.ZERO
+                            : of(
+                                    step.resource().map(Step.ResourceName::id).orElse(""),
+                                    step.operation());
+        };
+    }
+
+    private Duration of(String resource, TaskName task) {
         Duration known = recorded.get(new Operation(resource, task));
         if (known != null) return known;
         if (task.equals(Task.MIGRATE_TO)) return MIGRATION;

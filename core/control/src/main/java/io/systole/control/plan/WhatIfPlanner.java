@@ -83,7 +83,7 @@ final class WhatIfPlanner {
             // Only a request about a resource is dropped if it has nothing to change. A drain that
             // is already under way, for example, is still simulated.
             Optional<String> objection =
-                    request.objection(before.document())
+                    request.advisedObjection(before, /* isForced= */ false)
                             .filter(_ -> request instanceof ResourceRequest);
             if (objection.isPresent()) objections.add(objection.get());
             else refusal(request).ifPresentOrElse(refused::add, () -> accepted.add(request));

@@ -1,6 +1,7 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
@@ -280,6 +281,10 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     ///
     /// @param isForced the operator overrides the prechecks
     public Optional<String> refusal(Request request, boolean isForced) {
+        if (ClusterShutdown.isInForce(before.document()) && request instanceof MigrateResource)
+            return Optional.of(
+                    "The cluster is shut down. To start it again: "
+                            + new CancelShutdown().command());
         return request.refusal(this)
                 .map(it -> request instanceof DrainHosts drain ? withDefects(it, drain) : it)
                 .or(() ->

@@ -83,6 +83,9 @@ public record ChangePlanText(ChangePlan plan) {
 
     /// Like [#render(Display)], but also lists the starts and the notes.
     public String render(Request request, Display display) {
+        // All outages of a shutdown have the same cause, and its notes name them.
+        if (request instanceof ShutDownCluster)
+            return new WrappedText(display).lines(String.join("\n", notes(request))).toString();
         // A requested stop gets no fixes: the only fix would be to withdraw the request.
         var text =
                 new WrappedText(display)

@@ -3,12 +3,13 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.text.NameLookup;
 import io.systole.control.view.Snapshot;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Detects whether `systole cleanup` would erase the operation histories of a VM in doubt ([UncertainVm]). Such a cleanup needs
-/// the operator's consent.
+/// Detects whether `systole cleanup` would erase the operation histories of a VM in doubt ([UncertainVm]), or probe on
+/// storage that hangs. Such a cleanup needs the operator's consent.
 public final class CleanUpRisk {
     private CleanUpRisk() {}
 
@@ -29,6 +30,16 @@ public final class CleanUpRisk {
                         .flatMap(it -> it.doubt().stream())
                         .flatMap(it -> it.cleanUpRisk().stream())
                         .collect(Collectors.joining(" "));
-        return Optional.of(risks).filter(it -> !it.isEmpty());
+        return Optional.of(risks)
+                .filter(it -> !it.isEmpty())
+                .or(() ->
+                        cluster.observe().storageOutages().stream()
+                                .filter(it ->
+                                        parts.contains(it.storage())
+                                                || !Collections.disjoint(parts, it.users()))
+                                .findFirst()
+                                .map(it ->
+                                        "%s does not answer, so the probes after a clean-up may hang, and get VMs restarted. Bring it back instead: the failures are then cleared."
+                                                .formatted(it.storage())));
     }
 }

@@ -6,12 +6,14 @@ import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
 import io.systole.control.edit.PlacementPin;
 import io.systole.control.quorum.ShutdownSafety;
+import io.systole.control.status.CommandAdvice;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.ShutdownText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
+import io.systole.scheduler.storage.Replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,9 @@ public final class DrainForecast {
     /// Returns why hosts can't be emptied, if that is certain. It is not certain for a host that waits for the retry or the
     /// end of a migration.
     public static Optional<String> obstacles(ChangePlan plan, List<NodeName> hosts) {
+        // Under the policy `pacemaker` nothing else would hold the copy.
+        List<Replication> copies = plan.before().lastCopiesOn(hosts);
+        if (!copies.isEmpty()) return Optional.of(HostStateText.lastCopy(copies.getFirst()));
         Snapshot after = plan.after();
         // All transitions are simulated only if something may stay on its host: a held resource,
         // a VM in doubt that needs an operator, or an unmanaged resource.
@@ -63,6 +68,7 @@ public final class DrainForecast {
     /// For an undrain, returns a note for each resource that the first transition does not bring back to its former host.
     static List<String> leftElsewhere(ChangePlan plan, List<NodeName> hosts) {
         Element document = plan.before().document();
+        var advice = new CommandAdvice(() -> plan.after().atRest());
         var notes = new ArrayList<String>();
         for (NodeName host : hosts)
             for (String resource : Drain.ran(document, host)) {
@@ -96,8 +102,12 @@ public final class DrainForecast {
                         "%s is left on %s: ".formatted(resource, places.getFirst())
                                 + (isPinned
                                         ? "it is pinned."
-                                        : "it can't come back without an interruption. To accept that: systole relocate %s %s"
-                                                .formatted(resource, host)));
+                                        : "it can't come back without an interruption. "
+                                                + advice.toMove(
+                                                        resource,
+                                                        host,
+                                                        /* isLive= */ false,
+                                                        resource)));
             }
         return notes;
     }
@@ -144,7 +154,7 @@ public final class DrainForecast {
 
     /// Announces the scheduler's next attempt, unless the host waits for the retry of a migration or for a disk job.
     private static String recheckNote(HostState.Blocked host) {
-        return host.nextTry().isPresent() && !host.awaitsRetry() && !host.awaitsJob()
+        return host.nextTry().isPresent() && !host.awaitsRetry() && host.awaited().isEmpty()
                 ? " The scheduler will check again."
                 : "";
     }

@@ -3,8 +3,10 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.Drain;
 import io.systole.control.report.MigrationProblem;
+import io.systole.control.text.HostStateText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.workflow.ForcedMigrations;
+import io.systole.model.Behavior;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.HeldResource;
@@ -19,15 +21,31 @@ import java.util.stream.Collectors;
 public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean isPartly)
         implements Request {
 
+    private static final String WHOLE_CLUSTER =
+            "No host would be left. To stop the whole cluster: systole shutdown";
+
     public DrainHosts(List<NodeName> hosts, Optional<String> reason) {
         this(hosts, reason, /* isPartly= */ false);
     }
 
     @Override
     public Optional<String> refusal(ChangePlan plan) {
+        boolean isCopyAtRisk =
+                !plan.before().policy().has(Behavior.KEEP_LAST_COPY)
+                        && !plan.before().lastCopiesOn(hosts).isEmpty();
+        if (isCopyAtRisk) return DrainForecast.obstacles(plan, hosts);
         return isPartly
                 ? Optional.empty()
-                : DrainForecast.obstacles(plan, hosts).map(this::withPartlyHint);
+                : DrainForecast.obstacles(plan, hosts).map(it -> withNextStep(it, plan));
+    }
+
+    @Override
+    public Progress ready(ClusterView view) {
+        return view.snapshot()
+                .resyncBefore(hosts)
+                .filter(_ -> !isPartly)
+                .<Progress>map(it -> new Progress.UnderWay(HostStateText.awaitingResync(it)))
+                .orElseGet(() -> Request.super.ready(view));
     }
 
     @Override
@@ -41,7 +59,8 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         return objection(document).filter(_ -> !isForced);
     }
 
-    private String withPartlyHint(String refusal) {
+    private String withNextStep(String refusal, ChangePlan plan) {
+        if (plan.after().observe().isAllOnStandby()) return refusal + "\n" + WHOLE_CLUSTER;
         return "%s\nTo move the other VMs anyway: %s --partly".formatted(refusal, command());
     }
 
@@ -51,10 +70,12 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
     public String besidePlan(ChangePlan plan, String refusal) {
         var stays = plan.impact().stays().stream().filter(it -> hosts.contains(it.node())).toList();
         Optional<String> fullText = refusal(plan);
-        if (stays.isEmpty() || !plan.impact().doubts().isEmpty() || fullText.isEmpty())
-            return refusal;
+        if (stays.isEmpty()
+                || !plan.impact().doubts().isEmpty()
+                || fullText.isEmpty()
+                || !plan.before().lastCopiesOn(hosts).isEmpty()) return refusal;
         String brief =
-                withPartlyHint(
+                withNextStep(
                         "%s can NOT be emptied: %s %s there."
                                 .formatted(
                                         NameList.and(
@@ -66,12 +87,15 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
                                                 stays.stream()
                                                         .map(HeldResource::resource)
                                                         .toList()),
-                                        stays.size() == 1 ? "stays" : "stay"));
+                                        stays.size() == 1 ? "stays" : "stay"),
+                        plan);
         return refusal.replace(fullText.get(), brief);
     }
 
     @Override
     public List<String> notes(ChangePlan plan) {
+        if (plan.after().observe().isAllOnStandby())
+            return plan.impact().stays().isEmpty() ? List.of(WHOLE_CLUSTER) : List.of();
         return DrainForecast.quorum(plan, hosts);
     }
 

@@ -2,7 +2,9 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
+import io.systole.control.edit.RequestedStops;
 import io.systole.control.report.MigrationProblem;
+import io.systole.control.status.CommandAdvice;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
@@ -22,7 +24,9 @@ public sealed interface Request
                 ResourceRequest,
                 DependencyRequest,
                 VmRequest,
-                RestoreConfiguration {
+                RestoreConfiguration,
+                ShutDownCluster,
+                CancelShutdown {
     /// Returns the CIB with the requested change.
     Element in(Element document, Instant now);
 
@@ -50,6 +54,20 @@ public sealed interface Request
     /// Like [#objection(Element)], for a request that may be made with `--force`.
     default Optional<String> objection(Element document, boolean isForced) {
         return objection(document);
+    }
+
+    /// Returns the objection for display, with the next step if it is that a resource does not run.
+    default Optional<String> advisedObjection(Snapshot cluster, boolean isForced) {
+        return objection(cluster.document(), isForced)
+                .map(text ->
+                        this instanceof ResourceRequest it
+                                        && text.equals(
+                                                RequestedStops.explain(
+                                                        cluster.document(), it.resource()))
+                                ? text
+                                        + " "
+                                        + new CommandAdvice(() -> cluster).toStart(it.resource())
+                                : text);
     }
 
     /// Returns the reported defects that keep the VMs from moving as requested. `--force` overrides them.

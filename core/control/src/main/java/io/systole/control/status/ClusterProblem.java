@@ -112,7 +112,9 @@ public record ClusterProblem(Kind kind, String name, String sentence) {
         return Stream.concat(
                 view.snapshot().hosts().stream()
                         .flatMap(host ->
-                                view.host(host) instanceof HostState.Blocked(var remaining, _, _, _)
+                                view.host(host)
+                                                instanceof
+                                                HostState.Blocked(var remaining, _, _, _, _)
                                         ? remaining.stream()
                                                 .map(it ->
                                                         held(

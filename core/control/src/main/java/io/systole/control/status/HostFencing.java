@@ -249,12 +249,7 @@ public record HostFencing(
                         new FencingTrouble(
                                 "the last attempt with %s has failed"
                                         .formatted(String.join(", ", devices)),
-                                "Repair the device. " + test(host),
-                                NextStep.Known.DRAIN_PLAN.with(host)));
-    }
-
-    /// Returns the advice on how to test the host's fencing, without a full stop.
-    public static String test(NodeName host) {
-        return "To test it, drain %s and run `systole fence test %s`".formatted(host, host);
+                                "Repair the device, and test it",
+                                NextStep.Known.FENCE_TEST_PLAN.with(host)));
     }
 }

@@ -116,7 +116,7 @@ public record HostStatus(
                 switch (state) {
                     case HostState.Refilling(var missing) -> missing;
                     case HostState.Draining(var there) -> there;
-                    case HostState.Blocked(var there, _, _, _) ->
+                    case HostState.Blocked(var there, _, _, _, _) ->
                             there.stream().map(HostState.Remaining::resource).toList();
                     case HostState.Active(),
                             HostState.ShuttingDown _,
@@ -130,20 +130,23 @@ public record HostStatus(
                 Drain.reason(document, host),
                 Drain.ran(document, host),
                 remaining,
-                state instanceof HostState.Blocked(var there, _, _, _)
-                        ? there.stream().map(it -> blocker(it, document, host)).toList()
+                state instanceof HostState.Blocked(var there, _, _, var retry, _)
+                        ? there.stream()
+                                .map(it -> blocker(it, document, host, retry.isPresent()))
+                                .toList()
                         : List.of(),
-                state instanceof HostState.Blocked(_, var nextTry, _, _)
+                state instanceof HostState.Blocked(_, var nextTry, _, _, _)
                         ? nextTry
                         : Optional.empty());
     }
 
-    private static Blocker blocker(HostState.Remaining remaining, Element document, NodeName host) {
+    private static Blocker blocker(
+            HostState.Remaining remaining, Element document, NodeName host, boolean mayCleanUp) {
         Optional<String> retry =
                 Drain.cancelled(document, host).contains(remaining.resource())
                         ? Optional.of("systole drain " + host)
                         : Optional.of("systole cleanup " + remaining.resource())
-                                .filter(_ -> !remaining.failures().isEmpty());
+                                .filter(_ -> mayCleanUp && !remaining.failures().isEmpty());
         return new Blocker(
                 remaining.resource(),
                 HostStateText.because(remaining),

@@ -91,6 +91,7 @@ final class LossAssessor {
         // hypervisor can't be asked at all (`unwatchable`).
         DomainRisk.unwatched(snapshot).ifPresent(unknown::add);
         DomainRisk.unwatchable(snapshot).ifPresent(unknown::add);
+        StorageRisk.unknown(snapshot).forEach(unknown::add);
         List<String> unseen = cluster.resources(it -> it.state() == State.UNKNOWN);
         if (!unseen.isEmpty()) unknown.add("whether " + subject(unseen, "runs", "run"));
         String reason =
@@ -198,7 +199,8 @@ final class LossAssessor {
         for (NodeName host : occupied)
             if (view.host(host) instanceof HostState.Blocked it
                     && it.nextTry().isEmpty()
-                    && !it.awaitsJob()) parts.add("%s can't leave %s".formatted(it.names(), host));
+                    && it.awaited().isEmpty())
+                parts.add("%s can't leave %s".formatted(it.names(), host));
         if (!empty.isEmpty()) parts.add(subject(empty, "is", "are") + " drained");
         if (needsAllOthers)
             parts.add(

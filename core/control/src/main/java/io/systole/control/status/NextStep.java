@@ -20,16 +20,19 @@ public final class NextStep {
     public static final NextStep NONE = new NextStep(() -> new Content(List.of()));
 
     private static final String REJECTED =
-            "no command is suggested, because the usual one would break a constraint, fence a host or keep one from being emptied";
+            "no command is suggested, because the usual one would break a constraint, fence a host, or prevent a drain or recovery";
 
-    /// Commands that only report, or that change a program on one host. They have no effect that could be simulated.
+    /// Commands that only report, that change a program on one host, or that only withdraw a request.
     public enum Known {
         HISTORY("systole history {0}"),
         WHY_NOT("systole why-not {0} {1}"),
         AUDIT("cibadmin --query | systole audit -"),
         BALANCE_PLAN("systole balance --plan"),
         DRAIN_PLAN("systole drain {0} --plan"),
+        SHUTDOWN_PLAN("systole shutdown --plan"),
+        CANCEL_SHUTDOWN("systole shutdown --cancel"),
         FENCE_STATUS("systole fence status"),
+        FENCE_TEST_PLAN("systole fence test {0} --plan"),
         FENCE_DEVICES("stonith_admin --list-registered"),
         MAINTENANCE_STATUS("systole maintenance status"),
         SCHEDULER_STATUS("systole scheduler status"),
@@ -84,7 +87,7 @@ public final class NextStep {
     public static NextStep checked(Supplier<Optional<Fix>> fix) {
         return new NextStep(() ->
                 fix.get()
-                        .map(it -> new Content(it, it.consequences().interruptions()))
+                        .map(it -> new Content(it, it.consequences().sideEffects()))
                         .orElseGet(() ->
                                 new Content(List.of(), Optional.of(REJECTED), Optional.empty())));
     }
@@ -144,7 +147,7 @@ public final class NextStep {
     }
 
     /// Appends the command and its caution: `After the work: systole undrain n1 (this interrupts web)`.
-    String after(String lead) {
+    public String after(String lead) {
         return lead
                 + command().map(": "::concat).orElse("")
                 + caution().map(" (%s)"::formatted).orElse("");

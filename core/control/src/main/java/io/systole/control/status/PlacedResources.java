@@ -7,6 +7,7 @@ import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.config.ResourceTree;
 import io.systole.cib.document.Element;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.edit.CibValues;
@@ -21,9 +22,11 @@ import io.systole.control.text.HostStateText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ServiceCheck;
+import io.systole.model.NameList;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.hostfact.StrayGuest;
 import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -31,7 +34,7 @@ import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.observe.UnconfirmedFailureState;
 import io.systole.scheduler.service.ServiceHealth;
-import io.systole.scheduler.service.ServiceWait;
+import io.systole.scheduler.storage.StorageOutage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,11 +59,14 @@ final class PlacedResources {
     private final Map<String, UnconfirmedFailureState.Open> unconfirmedFailures = new HashMap<>();
     private final Map<String, FailedCheck> failedChecks = new HashMap<>();
 
-    /// By resource, the booting VM whose service it waits for. This needs a run of the scheduler, so it is computed only
-    /// while some VM boots.
-    private final Map<String, ServiceWait> serviceWaits;
+    /// By resource, the boot that its start waits for, as a phrase.
+    private final Map<String, String> startWaits = new HashMap<>();
+
+    private final List<StorageOutage> outages;
+    private final boolean isShutDown;
 
     private final ClusterView view;
+    private final CommandAdvice advice;
 
     /// The host that each resource has left for a drain.
     private final Map<String, NodeName> homes = new HashMap<>();
@@ -78,16 +84,16 @@ final class PlacedResources {
             Map<String, MigrationProgress> progress) {
         Snapshot snapshot = view.snapshot();
         this.view = view;
+        this.advice = new CommandAdvice(view::snapshot);
         this.document = snapshot.document();
         this.now = snapshot.now();
         this.pins = PlacementPin.all(document, now);
         var cib = snapshot.cib();
         this.progress = progress;
         this.lost = lost;
-        this.serviceWaits =
-                observation.primitives().stream().anyMatch(it -> it.serviceWait().isPresent())
-                        ? snapshot.schedule().serviceWaits()
-                        : Map.of();
+        this.outages = observation.storageOutages();
+        this.isShutDown = ClusterShutdown.isInForce(document);
+        if (!view.isSettled()) findStartWaits(observation);
         this.vms = new HashSet<>(observation.configured().vms());
         this.configuration = cib.configuration();
         this.stops = new RequestedStops(cib);
@@ -101,6 +107,25 @@ final class PlacedResources {
             observed.computeIfAbsent(state.id(), _ -> new ArrayList<>()).add(state);
         for (NodeName host : snapshot.hosts())
             Drain.ran(document, host).forEach(resource -> homes.put(resource, host));
+    }
+
+    /// This needs a run of the scheduler, so it is done only if a start may wait.
+    private void findStartWaits(Observation observation) {
+        if (!observation.limitsStarts()
+                && observation.primitives().stream().allMatch(it -> it.serviceWait().isEmpty()))
+            return;
+        Schedule plan = view.snapshot().schedule();
+        plan.bootWaits().forEach((resource, wait) -> startWaits.put(resource, wait.describe()));
+        plan.serviceWaits().forEach((resource, wait) -> startWaits.put(resource, wait.describe()));
+    }
+
+    private Optional<String> outageNote(String resource) {
+        return outages.stream()
+                .filter(it -> it.storage().equals(resource) || it.users().contains(resource))
+                .findFirst()
+                .map(it ->
+                        "%s does not answer on %s"
+                                .formatted(it.storage(), NameList.and(it.silent())));
     }
 
     /// Builds the resources in the order of the configuration. Call it only once for each instance.
@@ -159,6 +184,7 @@ final class PlacedResources {
                 failedCheck
                         .map(FailedCheck::because)
                         .or(() -> note(status, state))
+                        .or(() -> outageNote(id))
                         .or(() ->
                                 awaited.map("waits for %s, which is stopped on request"::formatted))
                         .or(() -> skippedMoveNote(id).filter(_ -> state == State.RUNNING))
@@ -238,12 +264,15 @@ final class PlacedResources {
                 .filter(it -> it.resource().equals(id))
                 .findFirst()
                 .map(it ->
-                        "prefers %s, but the move would restart %s. To accept that: systole %s %s %1$s"
+                        "prefers %s, but the move would restart %s. %s"
                                 .formatted(
                                         it.target(),
                                         it.spared().equals(id) ? "it" : it.spared(),
-                                        it.isLive() ? "migrate" : "relocate",
-                                        it.movable()));
+                                        advice.toMove(
+                                                it.movable(),
+                                                it.target(),
+                                                it.isLive(),
+                                                it.spared())));
     }
 
     /// Returns the state to display, regardless of the service check.
@@ -267,7 +296,12 @@ final class PlacedResources {
                 // parameters, but it may still run with the old ones.
                 if (!hosts.isEmpty())
                     yield status.missedAfterChange() ? State.UNKNOWN : State.RUNNING;
-                if (status.disabled()) yield State.DISABLED;
+                // During a shutdown, the scheduler counts a failed stop as done.
+                if (isShutDown
+                        && status.failures().stream().anyMatch(it -> it.task().equals(Task.STOP)))
+                    yield State.FAILED;
+                if (status.disabled() || (isShutDown && (status.probed() || view.isSettled())))
+                    yield State.DISABLED;
                 // A resource counts as down only once the hosts have been probed for it.
                 yield status.probed() || view.isSettled() ? State.DOWN : State.UNKNOWN;
             }
@@ -299,8 +333,8 @@ final class PlacedResources {
             return status.serviceWait()
                     .map(it ->
                             "waits for its service, until %s at the latest".formatted(it.until()));
-        if (state == State.DOWN && serviceWaits.containsKey(status.id()))
-            return Optional.of("waits for " + serviceWaits.get(status.id()).describe());
+        if (state == State.DOWN && startWaits.containsKey(status.id()))
+            return Optional.of("waits for " + startWaits.get(status.id()));
         if (!status.managed()) return Optional.of("unmanaged: the cluster may not act on it");
         return state == State.RUNNING ? failedMigrationsNote(status) : Optional.empty();
     }
@@ -362,6 +396,7 @@ final class PlacedResources {
                         pins.getOrDefault(clone, List.of()),
                         Optional.ofNullable(unconfirmedFailures.get(primitive.id()))
                                 .map(UnconfirmedFailureState.Open::describe)
+                                .or(() -> outageNote(primitive.id()))
                                 .or(() -> changeNote(copies)),
                         /* changedSinceStart= */ changeNote(copies).isPresent(),
                         /* twiceOn= */ List.of(),

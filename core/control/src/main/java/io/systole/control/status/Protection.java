@@ -27,7 +27,7 @@ public record Protection(
         /// Each resource that is down was stopped on request, or waits for one that was.
         REQUESTED,
         USUAL,
-        /// A VM runs twice, or VMs stay down until an operator acts.
+        /// A VM runs twice, or VMs stay down or frozen until an operator acts.
         EMERGENCY
     }
 

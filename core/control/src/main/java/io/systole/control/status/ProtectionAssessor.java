@@ -49,14 +49,18 @@ final class ProtectionAssessor {
             return atRisk(HostStateText.NOT_JOINED, "Check again in a minute, or on another host.");
         return stray(StrayGuest::runsTwice)
                 .map(it -> it.with(Urgency.EMERGENCY))
+                .or(() -> ShutdownStatus.of(snapshot))
                 .or(this::noRecovery)
+                .or(() -> StorageRisk.outage(snapshot))
                 .or(() -> DelayedRecovery.of(snapshot))
                 .or(this::lostHost)
                 .or(this::unhealthy)
                 .or(this::schedulerNotice)
                 .or(() -> stray(_ -> true))
                 .or(() -> DomainRisk.of(findings))
+                .or(() -> ShutdownStatus.allOnStandby(snapshot))
                 .or(this::notRunning)
+                .or(() -> StorageRisk.resync(snapshot))
                 .or(this::noFencing)
                 .or(this::shutdown)
                 .orElseGet(new LossAssessor(cluster)::verdict);
@@ -182,9 +186,8 @@ final class ProtectionAssessor {
                                 atRisk(
                                         "%s is blocked: %s".formatted(state.id(), it.because()),
                                         "Check on both hosts where it runs and repair the cause, then",
-                                        NextStep.checked(() ->
-                                                Advisor.of(snapshot.schedule())
-                                                        .confirm(all -> all.cleanUp(state.id())))));
+                                        NextStep.checked(
+                                                () -> snapshot.cleanUp(List.of(state.id())))));
         List<String> failed = cluster.resources(it -> it.state() == State.FAILED);
         if (!failed.isEmpty())
             return Optional.of(atRisk(subject(failed, "has", "have") + " failed", why(failed)));

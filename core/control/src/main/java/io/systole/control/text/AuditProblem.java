@@ -11,6 +11,7 @@ import io.systole.simulator.remedy.Fix;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A group of audit findings with one cause, such as the findings for the drain and for the failure of the same host. `audit` and
@@ -105,5 +106,26 @@ public record AuditProblem(List<AuditFinding> findings) {
 
     public Optional<AuditFinding.Tried> fix() {
         return findings.getFirst().remedy();
+    }
+
+    /// Returns a sentence, after a space, that names what the fix does not help. Empty if it helps all.
+    public String rest() {
+        var left =
+                findings.stream()
+                        .flatMap(it -> it.remedy().stream())
+                        .flatMap(it -> it.left().entrySet().stream())
+                        .toList();
+        return left.isEmpty()
+                ? ""
+                : " The problem remains for %s, in the case of %s."
+                        .formatted(
+                                NameList.and(
+                                        left.stream()
+                                                .flatMap(it -> it.getValue().stream())
+                                                .map(InstanceName::base)
+                                                .distinct()
+                                                .toList()),
+                                NameList.and(
+                                        left.stream().map(Map.Entry::getKey).distinct().toList()));
     }
 }

@@ -37,7 +37,9 @@ public final class DependencyTree {
     /// @param listed all dependencies of the graph, or some
     public static String format(DependencyGraph graph, Dependencies listed, Display display) {
         var tree = new DependencyTree(graph, display);
-        tree.addOrderings(listed.starts());
+        if (!listed.starts().isEmpty() || listed.groups().isEmpty())
+            tree.addOrderings(listed.starts());
+        tree.addGroups(listed.groups());
         tree.addSeparations(listed.separations());
         return tree.text.toString();
     }
@@ -95,6 +97,13 @@ public final class DependencyTree {
         if (it.kind() == Kind.OPTIONAL) return it.then() + " (optional)";
         if (!graph.isBinding(it)) return it.then() + " (on any of a set)";
         return it.then() + (it.symmetrical() ? "" : " (start-only)");
+    }
+
+    private void addGroups(List<Dependencies.OrderedGroup> groups) {
+        if (!groups.isEmpty())
+            text.paragraph(
+                    "In a group, each member depends on those before it, and restarts with them:");
+        for (var it : groups) text.labelled("  " + it.id() + ": ", String.join(", ", it.members()));
     }
 
     private void addSeparations(List<Colocation> separations) {

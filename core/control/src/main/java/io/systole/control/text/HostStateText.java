@@ -1,5 +1,6 @@
 package io.systole.control.text;
 
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.edit.Drain;
 import io.systole.control.report.PastFencing;
 import io.systole.control.view.ClusterView;
@@ -10,6 +11,7 @@ import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.storage.Replication;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -79,6 +81,11 @@ public final class HostStateText {
 
     /// Describes what happens next to a lost host whose fencing has not failed.
     public static String afterLoss(Snapshot cluster, NodeName host) {
+        if (ClusterShutdown.isInForce(cluster.document()))
+            return "It is not fenced, because the cluster is shut down.";
+        var wait = cluster.observe().hostWait().filter(_ -> cluster.cib().hasQuorum());
+        if (wait.isPresent())
+            return "After the shutdown, the cluster waits for " + wait.get().describe() + ".";
         if (!cluster.observe().isFencingEnabled() || cluster.observe().isInMaintenanceMode())
             return "Repair it, and start Pacemaker there.";
         return cluster.cib().hasQuorum()
@@ -115,9 +122,19 @@ public final class HostStateText {
         return "Make sure that %s is off, then: systole fence confirm %s".formatted(host, host);
     }
 
+    /// Returns why the hosts with the last current copy can't be emptied, with the next step.
+    public static String lastCopy(Replication copy) {
+        return "%s can NOT be emptied yet: %s. %s"
+                .formatted(NameList.and(copy.current()), copy.describe(), copy.advice());
+    }
+
+    public static String awaitingResync(Replication copy) {
+        return "The drain has to wait: %s. %s".formatted(copy.describe(), copy.advice());
+    }
+
     /// Returns why a resource does not leave its host, as a clause.
     public static String because(HostState.Remaining remaining) {
-        return remaining.failures().isEmpty() || remaining.awaitsJob()
+        return remaining.failures().isEmpty() || remaining.awaited().isPresent()
                 ? remaining.because()
                 : failed(remaining.failures());
     }
@@ -150,17 +167,19 @@ public final class HostStateText {
         if (blocked.awaitsRetry() && blocked.isWorthWaitingFor())
             return "%s is not empty yet: %s. Next attempt at %s."
                     .formatted(host, String.join("; ", reasons), blocked.nextTry().orElseThrow());
-        if (blocked.awaitsJob() && blocked.isWorthWaitingFor())
+        if (blocked.awaited().isPresent() && blocked.isWorthWaitingFor())
             return "%s is not empty yet: %s.".formatted(host, String.join("; ", reasons));
         var text =
                 new StringBuilder(
                         "%s can NOT be emptied: %s.".formatted(host, String.join("; ", reasons)));
         if (blocked.awaitsRetry())
             text.append(
-                    " The cluster tries again at %s. To retry now after a repair: `systole cleanup %s`."
+                    " The cluster tries again at %s.%s"
                             .formatted(
                                     blocked.nextTry().orElseThrow(),
-                                    blocked.exhausted().getFirst()));
+                                    blocked.retry()
+                                            .map(" To retry now after a repair: %s."::formatted)
+                                            .orElse("")));
         // Resources with one cause have the same fix.
         var fixes = new LinkedHashMap<String, List<String>>();
         for (HostState.Remaining it : blocked.causes())

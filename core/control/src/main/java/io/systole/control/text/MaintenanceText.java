@@ -89,9 +89,28 @@ public final class MaintenanceText {
                             .orElse(interrupted + skipAdvice));
         }
         if (rebootAdvice.isPresent()) return rebootAdvice;
-        // While no host is ready for its work, the run needs the operator only for consent.
-        if (readyForWork.isEmpty()) return unaccepted(document);
+        // While no host is ready for its work, the run may wait for consent or for storage.
+        if (readyForWork.isEmpty())
+            return unaccepted(document)
+                    .or(() -> awaitedStorage(cluster))
+                    .or(() -> awaitedCommand(document, options));
         return workAdvice(cluster, readyForWork.get(), options, skipAdvice);
+    }
+
+    /// Returns a message if the next drain would take the last current copy of some storage away.
+    public static Optional<String> awaitedStorage(Snapshot cluster) {
+        return MaintenanceRun.next(cluster.document())
+                .flatMap(host -> cluster.lastCopiesOn(List.of(host)).stream().findFirst())
+                .map(HostStateText::awaitingResync);
+    }
+
+    private static Optional<String> awaitedCommand(Element document, RunOptions options) {
+        return MaintenanceRun.next(document)
+                .filter(_ -> options.asksIfReady())
+                .map(host ->
+                        "The drain of %s waits until the command of --ready succeeds"
+                                        .formatted(host)
+                                + (options.hasCommand() ? "." : ": " + options.resumeCommand()));
     }
 
     /// Returns how to resume the work on a drained host, or empty if the run need not be resumed.
@@ -110,7 +129,8 @@ public final class MaintenanceText {
                 new RunOptions(
                         options.reboots(),
                         /* hasWork= */ options.hasWork() || !options.reboots(),
-                        /* hasCommand= */ false);
+                        /* hasCommand= */ false,
+                        options.asksIfReady());
         return Optional.of(
                 "To do the work on %s: %s%s".formatted(host, resumed.resumeCommand(), skipAdvice));
     }

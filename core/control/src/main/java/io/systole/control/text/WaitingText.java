@@ -21,6 +21,16 @@ public final class WaitingText {
 
     /// Returns one message about the most important thing that is awaited, or empty if there is nothing to report.
     public static Optional<String> of(ClusterView view) {
+        Optional<String> awaited =
+                view.snapshot().observe().storageOutages().stream()
+                        .findFirst()
+                        .map(it -> "Waiting: " + it.describe() + ".")
+                        .or(() ->
+                                view.snapshot()
+                                        .observe()
+                                        .hostWait()
+                                        .map(it -> "Waiting for " + it.describe() + "."));
+        if (awaited.isPresent()) return awaited;
         // A settled cluster can only wait for a retry, or for a disk job that holds a VM on its
         // host.
         if (view.isSettled())
@@ -28,7 +38,7 @@ public final class WaitingText {
                     .map("Waiting for the scheduler's next attempt, at %s."::formatted)
                     .or(() ->
                             view.stays().stream()
-                                    .filter(it -> it.answer().awaitsJob())
+                                    .filter(it -> it.answer().awaited().isPresent())
                                     .map(it -> it.answer().describe())
                                     .findFirst());
         Snapshot cluster = view.snapshot();
@@ -61,6 +71,10 @@ public final class WaitingText {
                         .anyMatch(it -> it.doubt().filter(UncertainVm::endsByItself).isPresent()))
             return Optional.empty();
         if (!operations.isEmpty()) return Optional.of("Waiting for: " + operations + ".");
+        if (observed.limitsStarts()) {
+            var boot = cluster.schedule().bootWaits().values().stream().findFirst();
+            if (boot.isPresent()) return Optional.of("Waiting for " + boot.get().describe() + ".");
+        }
         return Optional.of(
                 "Waiting for the cluster to carry out its plan."
                         + (isAnythingWrong(cluster)

@@ -90,7 +90,7 @@ public record ClusterView(
                 decision.graph()
                         .header("recheck-by")
                         .map(text -> Instant.ofEpochSecond(LenientParser.integer(text).orElse(0)));
-        boolean isBusy = decision.graph().hasWork() || decision.schedule().awaitsService();
+        boolean isBusy = decision.graph().hasWork() || decision.schedule().awaitsBoot();
         return new ClusterView(
                 snapshot,
                 !isBusy,
@@ -251,12 +251,30 @@ public record ClusterView(
                         .filter(PrimitiveState::hasUsedUpAttempts)
                         .map(PrimitiveState::id)
                         .toList();
+        List<String> failed =
+                remaining.stream()
+                        .filter(it -> !it.failures().isEmpty())
+                        .map(HostState.Remaining::resource)
+                        .toList();
+        Optional<String> retry =
+                Optional.of(failed)
+                        .filter(it -> !it.isEmpty())
+                        .flatMap(snapshot::cleanUp)
+                        .map(it ->
+                                "`%s`%s"
+                                        .formatted(
+                                                it.command(),
+                                                it.consequences()
+                                                        .interruptions()
+                                                        .map(" (%s)"::formatted)
+                                                        .orElse("")));
         return remaining.isEmpty()
                 ? new HostState.Empty()
                 : new HostState.Blocked(
                         remaining,
                         nextTryAtRest(),
                         exhausted,
+                        retry,
                         /* clones= */ remaining.stream()
                                 .map(HostState.Remaining::resource)
                                 .filter(it ->
@@ -297,7 +315,7 @@ public record ClusterView(
                 /* failures= */ List.of(),
                 /* kind= */ because,
                 state.doubt(),
-                /* awaitsJob= */ false);
+                /* awaited= */ Optional.empty());
     }
 
     /// Describes a failed, unmanaged resource as remaining. It counts as running until its host leaves the cluster, and
@@ -316,10 +334,7 @@ public record ClusterView(
     ///
     /// @param lead the text that precedes the advice
     private String cleanUpAdvice(String lead, String resource) {
-        return Advisor.of(snapshot.schedule())
-                .confirm(it -> it.cleanUp(resource))
-                .map(it -> lead + it.brief())
-                .orElse("");
+        return snapshot.cleanUp(List.of(resource)).map(it -> lead + it.brief()).orElse("");
     }
 
     /// Explains why an active resource does not leave a drained host: its migration was cancelled or is blocked, or the
@@ -367,7 +382,7 @@ public record ClusterView(
                                         failures,
                                         /* kind= */ stay.answer().kind(),
                                         /* doubt= */ Optional.empty(),
-                                        stay.answer().awaitsJob()))
+                                        stay.answer().awaited()))
                         .findFirst()
                         .orElseGet(() ->
                                 new HostState.Remaining(

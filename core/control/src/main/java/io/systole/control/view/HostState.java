@@ -24,11 +24,13 @@ public sealed interface HostState {
     ///
     /// @param nextTry when the scheduler retries by itself
     /// @param exhausted the remaining VMs that have used up their `migration-attempts`
+    /// @param retry the command that repeats the failed migrations now, with what it interrupts; empty if it may not be advised
     /// @param clones the remaining resources that are instances of clones
     record Blocked(
             List<Remaining> remaining,
             Optional<Instant> nextTry,
             List<String> exhausted,
+            Optional<String> retry,
             List<String> clones)
             implements HostState {
         /// Returns the remaining resources that cause the block. Clone instances stay only for the VMs that need them, so they
@@ -40,12 +42,12 @@ public sealed interface HostState {
 
         /// Whether a command that waits for the host should keep waiting.
         public boolean isWorthWaitingFor() {
-            return (nextTry.isPresent() || awaitsJob()) && exhausted.isEmpty();
+            return (nextTry.isPresent() || awaited().isPresent()) && exhausted.isEmpty();
         }
 
-        /// Whether a VM leaves by itself when its backup or block job has ended.
-        public boolean awaitsJob() {
-            return remaining.stream().anyMatch(Remaining::awaitsJob);
+        /// Returns after what a resource leaves by itself, such as "a backup or block job".
+        public Optional<String> awaited() {
+            return remaining.stream().flatMap(it -> it.awaited().stream()).findFirst();
         }
 
         /// Whether a migration has failed that will be tried again.
@@ -79,7 +81,7 @@ public sealed interface HostState {
     /// @param failures its failed migrations
     /// @param kind an opaque key, which is equal for reasons of the same kind
     /// @param doubt present if it is unknown where or whether the VM runs
-    /// @param awaitsJob whether it leaves by itself when its backup or block job has ended
+    /// @param awaited after what it leaves by itself
     record Remaining(
             String resource,
             String because,
@@ -87,7 +89,7 @@ public sealed interface HostState {
             List<PrimitiveState.FailedMigration> failures,
             String kind,
             Optional<UncertainVm> doubt,
-            boolean awaitsJob) {
+            Optional<String> awaited) {
         Remaining(
                 String resource,
                 String because,
@@ -101,7 +103,7 @@ public sealed interface HostState {
                     failures,
                     kind,
                     /* doubt= */ Optional.empty(),
-                    /* awaitsJob= */ false);
+                    /* awaited= */ Optional.empty());
         }
     }
 

@@ -3,11 +3,13 @@ package io.systole.control.view;
 import io.systole.cib.Cib;
 import io.systole.cib.config.Sbd;
 import io.systole.cib.document.Element;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.BusyFacts;
 import io.systole.control.edit.CibValues;
+import io.systole.control.edit.Drain;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.quorum.Votes;
 import io.systole.control.report.DaemonReports;
@@ -21,11 +23,18 @@ import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.storage.Replication;
 import io.systole.simulator.Modification;
+import io.systole.simulator.NodeStateEditor;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.TransitionForecast;
+import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Fix;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +47,7 @@ public final class Snapshot {
     private final Instant now;
     private final Function<Optional<Policy>, Policy> choice;
     private final DaemonReports reports;
+    private final Map<List<String>, Optional<Fix>> cleanUps = new HashMap<>();
     private @Nullable Cib cib;
     private @Nullable Policy policy;
     private @Nullable Observation observation;
@@ -201,6 +211,13 @@ public final class Snapshot {
         return Scheduler.scheduleLive(cib(), now, policy());
     }
 
+    /// Returns the clean-up of these resources, if it may be advised.
+    public synchronized Optional<Fix> cleanUp(List<String> resources) {
+        return cleanUps.computeIfAbsent(
+                resources,
+                _ -> Advisor.of(schedule()).confirm(it -> resources.stream().flatMap(it::cleanUp)));
+    }
+
     /// Returns the scheduler's decision for a simulated loss of the host.
     public Schedule scheduleWithout(NodeName host) {
         return Simulation.schedule(
@@ -214,6 +231,51 @@ public final class Snapshot {
                         .<Modification>map(host -> new Modification.NodeFail(host.value()))
                         .toList();
         return with(Simulation.modified(cib(), losses, now).root());
+    }
+
+    /// Returns a copy in which the host has this transient attribute.
+    public Snapshot withTransient(NodeName host, String name, String value) {
+        return CibValues.nodeState(document, host)
+                .map(state -> {
+                    var editor = new NodeStateEditor(state);
+                    editor.setAttribute(name, value);
+                    return with(
+                            document.changingChild(
+                                    "status", it -> it.replacing(state, editor.freeze())));
+                })
+                .orElse(this);
+    }
+
+    /// Returns the state in which all copies of replicated storage have caught up.
+    public Snapshot afterResyncs() {
+        Snapshot after = this;
+        for (Replication it : observe().replications())
+            for (NodeName host : it.behind())
+                after =
+                        after.withTransient(
+                                host, "master-" + it.resource(), Integer.toString(it.bestScore()));
+        return after;
+    }
+
+    /// Returns the storage whose last current copy would stop if these hosts were emptied, beside those that are drained already.
+    public List<Replication> lastCopiesOn(List<NodeName> hosts) {
+        var leaving =
+                hosts().stream()
+                        .filter(it -> hosts.contains(it) || Drain.isOn(document, it))
+                        .toList();
+        return observe().replications().stream()
+                .filter(it -> it.dependsOn(leaving) && !Collections.disjoint(it.current(), hosts))
+                .toList();
+    }
+
+    /// Returns the resync for which a drain of these hosts has to wait.
+    public Optional<Replication> resyncBefore(List<NodeName> hosts) {
+        return lastCopiesOn(hosts).stream().filter(Replication::isBehind).findFirst();
+    }
+
+    /// Returns the state of `systole shutdown`, until the resources are back.
+    public Optional<ClusterShutdown> shutdown() {
+        return ClusterShutdown.in(document, now);
     }
 
     /// Returns a copy in which this host has joined the cluster.

@@ -2,6 +2,7 @@ package io.systole.control.workflow;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.DefinitionNotes;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 /// drains, maintenance runs, removals and exchanges of the scheduler continue, and past ones don't begin again. The notes about
 /// failed service checks and about definitions also stay as they are now.
 public final class EarlierConfiguration {
-    /// The node attributes of drains, maintenance runs and forced migrations, which keep their present values.
+    /// The node attributes of drains, maintenance runs, shutdowns and forced migrations, which keep their present values.
     private static final List<String> UNDER_WAY =
             List.of(
                     "standby",
@@ -27,7 +28,8 @@ public final class EarlierConfiguration {
                     "systole-cancelled",
                     "systole-forced",
                     "systole-reason",
-                    "systole-run");
+                    "systole-run",
+                    ClusterShutdown.ATTRIBUTE);
 
     /// The meta-attributes that record changes of a VM's definition, beside its [DefinitionNotes].
     private static final List<String> DEFINITION_CHANGES =

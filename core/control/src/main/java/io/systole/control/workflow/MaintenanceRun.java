@@ -326,12 +326,31 @@ public final class MaintenanceRun {
 
         if (of(document).values().stream().allMatch(State::isOver))
             return view.isSettled() ? moveAllBack(view) : Optional.empty();
+        return RunOptions.of(document).asksIfReady() ? Optional.empty() : nextTurn(view);
+    }
+
+    /// Returns the host that is drained next, if no other has its turn and the run is not paused.
+    public static Optional<NodeName> next(Element document) {
         return of(document).entrySet().stream()
                 .filter(host -> host.getValue() == State.WAITING)
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .filter(host -> view.isSettled(host) && view.allowsChange())
-                .map(host -> beginTurn(view.snapshot(), host));
+                .filter(_ -> current(document).isEmpty());
+    }
+
+    /// Returns the next host, if nothing in the cluster keeps its turn from beginning.
+    public static Optional<NodeName> dueHost(ClusterView view) {
+        return next(view.document())
+                .filter(host ->
+                        view.isSettled(host)
+                                && view.allowsChange()
+                                && view.snapshot().lastCopiesOn(List.of(host)).isEmpty()
+                                && view.snapshot().observe().storageOutages().isEmpty());
+    }
+
+    /// Returns the CIB in which the turn of the [#dueHost] has begun. With `--ready`, only the run's command calls this.
+    public static Optional<Element> nextTurn(ClusterView view) {
+        return dueHost(view).map(host -> beginTurn(view.snapshot(), host));
     }
 
     /// Drains the host. If that would interrupt resources without consent, it pauses the run instead.

@@ -1,6 +1,7 @@
 package io.systole.control.workflow;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.EditedDefinitions;
@@ -24,6 +25,7 @@ public final class PendingChanges {
                 || !Restart.resources(document).isEmpty()
                 || RestartInPlace.exists(document)
                 || MaintenanceRun.isOpen(document)
+                || ClusterShutdown.isNoted(document)
                 || EditedDefinitions.withoutObsoleteNote(document).isPresent()
                 || ForcedMigrations.exist(document)
                 || FailedCheckNotes.exist(document)
@@ -33,6 +35,8 @@ public final class PendingChanges {
 
     /// Returns the changed CIB, if a change is due and would not break a migration.
     public static Optional<Element> due(ClusterView view) {
+        // During a shutdown all hosts would seem drained, and all restarts half done.
+        if (ClusterShutdown.isInForce(view.document())) return Optional.empty();
         return next(view)
                 .filter(it -> new UnfinishedMigrations(view.snapshot()).endangers(it).isEmpty());
     }
@@ -48,6 +52,7 @@ public final class PendingChanges {
                                 .map(it -> ForcedMigrations.withoutEnded(view, it)))
                 .or(() -> withoutFinishedRefill(view))
                 .or(() -> ForcedMigrations.due(view))
+                .or(() -> ShutdownSteps.due(view))
                 .or(() -> MaintenanceRun.due(view))
                 .or(() ->
                         EditedDefinitions.withoutObsoleteNote(view.document())

@@ -17,12 +17,15 @@ import java.util.stream.Stream;
 /// @param reboots    a host is done only after a new boot
 /// @param hasWork    `--work` was given. Its shell command is not stored
 /// @param hasCommand a `systole` command drives the run, and renews a lease to show that it is alive (`RunCommandState`)
-public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
+/// @param asksIfReady `--ready` was given, so only the command begins a turn. Its shell command is not stored
+public record RunOptions(
+        boolean reboots, boolean hasWork, boolean hasCommand, boolean asksIfReady) {
     /// The key for a required reboot. Its value is the boot id from before the reboot, or empty if that is unknown.
     private static final String REBOOT = "reboot";
 
     private static final String WORK = "work";
     private static final String COMMAND = "command";
+    private static final String READY = "ready";
 
     /// The key for the accepted interruptions. A run without this key accepts all; the API or an earlier version may begin such a
     /// run.
@@ -37,10 +40,14 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
 
     /// The keys that outlast a change of the host's state, until its turn is over.
     static final List<String> WORDS =
-            List.of(REBOOT, WORK, COMMAND, ACCEPTED, FORCED, UNHEALTHY, TOLERATED);
+            List.of(REBOOT, WORK, COMMAND, READY, ACCEPTED, FORCED, UNHEALTHY, TOLERATED);
 
     public static RunOptions of(Element document) {
-        return new RunOptions(has(document, REBOOT), has(document, WORK), has(document, COMMAND));
+        return new RunOptions(
+                has(document, REBOOT),
+                has(document, WORK),
+                has(document, COMMAND),
+                has(document, READY));
     }
 
     private static boolean has(Element document, String key) {
@@ -57,6 +64,7 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
             if (reboots && state.value(REBOOT).isEmpty())
                 state = state.with(REBOOT, prechecks.boot(host).orElse(""));
             if (hasWork) state = state.with(WORK, "");
+            if (asksIfReady) state = state.with(READY, "");
             if (hasCommand) state = state.with(COMMAND, "");
             changed = state.in(changed, host);
         }
@@ -67,7 +75,8 @@ public record RunOptions(boolean reboots, boolean hasWork, boolean hasCommand) {
     public String resumeCommand() {
         return "systole maintenance resume"
                 + (reboots ? " --reboot" : "")
-                + (hasWork ? " --work COMMAND" : "");
+                + (hasWork ? " --work COMMAND" : "")
+                + (asksIfReady ? " --ready COMMAND" : "");
     }
 
     // ---- Reboots.

@@ -154,7 +154,10 @@ class WhyReportTest {
     void theDrainOfItsOwnHostIsTheFirstCauseOfAStop() {
         Element drained = Drain.begin(Drain.begin(Documents.settled(), XEN2, NOW), XEN1, NOW);
         assertEquals(
-                List.of("xen1 is drained", "xen2 is drained"),
+                List.of(
+                        "xen1 is drained",
+                        "xen2 is drained",
+                        "all hosts are on standby; to stop the whole cluster, use `systole shutdown` instead"),
                 WhyReport.of(new Snapshot(drained, NOW, _ -> Policy.PACEMAKER), "web")
                         .getFirst()
                         .because());

@@ -37,6 +37,8 @@ public record UnconfirmedFailure(
     /// The stages of a false alarm, in their order. An alarm that is confirmed is an ordinary failure, and has no further
     /// stage.
     public enum Stage {
+        /// The failure may come from an open [StorageOutage]. The monitors keep recurring, and are repeated when that ends.
+        AWAITING_STORAGE,
         /// The monitors are to be repeated.
         OPEN,
         /// All monitors have found the resource healthy. The failure is to be cleared.
@@ -61,7 +63,12 @@ public record UnconfirmedFailure(
     }
 
     public boolean isOpen() {
-        return stage == Stage.OPEN;
+        return stage == Stage.OPEN || stage == Stage.AWAITING_STORAGE;
+    }
+
+    /// Whether the alarm has turned out to be false within the quiet time.
+    public boolean isRecent() {
+        return stage == Stage.REFUTED || stage == Stage.RECENT;
     }
 
     /// Returns the fail count that each monitor would have without this alarm, by the name of its node attribute. A count
@@ -78,7 +85,7 @@ public record UnconfirmedFailure(
     public boolean needsSteps() {
         return switch (stage) {
             case OPEN, REFUTED, EXPIRED -> true;
-            case RECENT, PAST -> false;
+            case AWAITING_STORAGE, RECENT, PAST -> false;
         };
     }
 }

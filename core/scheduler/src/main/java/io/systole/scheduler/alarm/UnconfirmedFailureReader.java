@@ -3,7 +3,6 @@ package io.systole.scheduler.alarm;
 import io.systole.cib.config.OperationDefinition;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.model.Behavior;
-import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
@@ -17,6 +16,7 @@ import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ArrivalMonitor;
 import io.systole.scheduler.migrationhistory.ChangeMonitor;
+import io.systole.scheduler.storage.StorageOutage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +29,7 @@ import java.util.Optional;
 /// |---|---|
 /// | any monitor, and all have succeeded since | a false alarm |
 /// | the check of a [SuspectedCrash], which says "not running" | the resource has failed |
+/// | a monitor that a [StorageOutage] may have kept from answering | the outage decides when it is repeated |
 /// | an ordinary monitor | the monitors are repeated, unless three alarms came shortly before |
 /// | a repetition that timed out | the monitors are repeated again, `monitor-retries` times in all |
 /// | a repetition that did not time out | the resource has failed |
@@ -49,6 +50,9 @@ public final class UnconfirmedFailureReader {
     private final MonitorHistory history;
     private final int expectedExitCode;
 
+    /// The outages that affect the resource.
+    private final List<StorageOutage> outages;
+
     /// The monitors of the present role that are repeated. If [#isRepeated] accepts none of them, the list has them all.
     private final List<Interval> monitors;
 
@@ -57,7 +61,9 @@ public final class UnconfirmedFailureReader {
             Primitive resource,
             Node node,
             String name,
-            MonitorHistory history) {
+            MonitorHistory history,
+            List<StorageOutage> outages) {
+        this.outages = outages;
         this.inventory = inventory;
         this.resource = resource;
         this.node = node;
@@ -83,14 +89,24 @@ public final class UnconfirmedFailureReader {
             Primitive resource,
             Node node,
             String name,
-            List<HistoryEntry> entries) {
+            List<HistoryEntry> entries,
+            List<StorageOutage> allOutages) {
         if (!inventory.policy().has(Behavior.RETRY_FAILED_MONITOR)) return Optional.empty();
         if (entries.stream().noneMatch(MonitorHistory::indicatesAlarm)) return Optional.empty();
         // No recovery would follow the failed probe, so only the monitor can end the doubt.
         if (resource.options().unmanaged() && hasFailedProbe(entries)) return Optional.empty();
         var history = MonitorHistory.of(entries);
-        if (history.results().isEmpty() || retries(resource) == 0) return Optional.empty();
-        return new UnconfirmedFailureReader(inventory, resource, node, name, history).read();
+        if (history.results().isEmpty() || resource.isConnection() || resource.isRemoved())
+            return Optional.empty();
+        var outages = allOutages.stream().filter(it -> it.affects(resource)).toList();
+        // Without `monitor-retries`, only an outage of storage repeats a monitor.
+        if (retries(resource) == 0
+                && outages.isEmpty()
+                && history.results().stream()
+                        .noneMatch(it -> MonitorHistory.noteOf(it).isPresent()))
+            return Optional.empty();
+        return new UnconfirmedFailureReader(inventory, resource, node, name, history, outages)
+                .read();
     }
 
     /// Whether a probe has failed, other than the check after a migration or a change. A rewrite of the history drops its entry,
@@ -108,7 +124,6 @@ public final class UnconfirmedFailureReader {
 
     /// Returns `monitor-retries`. By default only the monitors of VMs are repeated.
     private static int retries(Primitive resource) {
-        if (resource.isConnection() || resource.isRemoved()) return 0;
         // Dummy is for tests, where a failure is meant to count.
         long usual =
                 resource.isVm() && !resource.agent().type().equals("Dummy") ? RETRIES_OF_A_VM : 0;
@@ -163,11 +178,14 @@ public final class UnconfirmedFailureReader {
         var options =
                 OperationOptions.of(
                         inventory, resource, Task.MONITOR, failure.interval(), Optional.of(node));
-        return monitors.contains(failure.interval())
-                && switch (options.onFail(/* managed= */ true)) {
-                    case FENCE, IGNORE, RESET_REMOTE -> false;
-                    case RESTART, RESTART_CONTAINER, DEMOTE, BAN, BLOCK, STOP, STANDBY -> true;
-                };
+        return monitors.contains(failure.interval()) && mayWait(options);
+    }
+
+    static boolean mayWait(OperationOptions options) {
+        return switch (options.onFail(/* managed= */ true)) {
+            case FENCE, IGNORE, RESET_REMOTE -> false;
+            case RESTART, RESTART_CONTAINER, DEMOTE, BAN, BLOCK, STOP, STANDBY -> true;
+        };
     }
 
     /// Handles a failure after which not all monitors have succeeded. Returns empty if the failure counts.
@@ -175,19 +193,43 @@ public final class UnconfirmedFailureReader {
         if (history.confirmsCrash(failure)) return Optional.empty();
         MonitorRetry note = MonitorHistory.noteOf(failure).orElse(NO_NOTE);
         boolean isNew = note.question() == 0;
+        Optional<UnconfirmedFailure> excused = duringOutage(failure, note);
+        if (excused.isPresent()) return excused;
         boolean shouldRetry =
-                isNew
-                        ? note.alarms() < MonitorRetry.MOST_ALARMS
-                        : failure.status() == ExecutionStatus.TIMED_OUT.code()
-                                && note.question() < retries(resource);
+                (isNew ? note.alarms() < MonitorRetry.MOST_ALARMS : failure.hasTimedOut())
+                        && note.question() < retries(resource);
         if (!shouldRetry || mustStopAtOnce()) return Optional.empty();
         return unconfirmedFailure(
                 Stage.OPEN, failure, note.alarms() + (isNew ? 1 : 0), note.question() + 1);
     }
 
-    /// Whether resources are stopped for lack of quorum, which must not wait for a repeated monitor.
+    /// Handles a failure that an outage of storage explains. A frozen guest may fail a deep check, but it does not vanish.
+    private Optional<UnconfirmedFailure> duringOutage(HistoryEntry failure, MonitorRetry note) {
+        int alarms = Math.max(note.alarms(), 1);
+        for (StorageOutage it : outages)
+            if (it.isOf(resource) && it.silent().contains(node.name()))
+                return unconfirmedFailure(
+                        it.stage() == StorageOutage.Stage.WAITING
+                                ? Stage.AWAITING_STORAGE
+                                : Stage.OPEN,
+                        failure,
+                        alarms,
+                        it.stage() == StorageOutage.Stage.ASKING_LAST
+                                ? MonitorRetry.MAX_RETRIES
+                                : note.question() + 1);
+        if (failure.exitCode() == ExitCode.NOT_RUNNING) return Optional.empty();
+        var used = outages.stream().filter(it -> !it.isOf(resource)).toList();
+        if (used.stream().anyMatch(StorageOutage::isOpen))
+            return unconfirmedFailure(Stage.AWAITING_STORAGE, failure, alarms, /* retry= */ 1);
+        return used.stream().anyMatch(it -> failure.began().isBefore(it.time()))
+                ? unconfirmedFailure(Stage.OPEN, failure, alarms, /* retry= */ 1)
+                : Optional.empty();
+    }
+
+    /// Whether resources are stopped for lack of quorum or for `systole shutdown`, which must not wait for a repeated monitor.
     private boolean mustStopAtOnce() {
-        return !inventory.cib().hasQuorum() && inventory.options().stopsWithoutQuorum();
+        return inventory.options().isShutDown()
+                || (!inventory.cib().hasQuorum() && inventory.options().stopsWithoutQuorum());
     }
 
     /// Handles the stages after a false alarm: all monitors have succeeded since the failure, or the failure is already cleared.
@@ -234,7 +276,8 @@ public final class UnconfirmedFailureReader {
     private Optional<UnconfirmedFailure> unconfirmedFailure(
             Stage stage, HistoryEntry since, int alarms, int retry) {
         // Until the failure is cleared, Pacemaker's fail count includes it.
-        boolean isCounted = stage == Stage.OPEN || stage == Stage.REFUTED;
+        boolean isCounted =
+                stage == Stage.AWAITING_STORAGE || stage == Stage.OPEN || stage == Stage.REFUTED;
         var noted =
                 monitors.stream()
                         .map(it ->

@@ -122,7 +122,7 @@ final class CauseSearch {
         return found;
     }
 
-    /// Returns what the resource's change has to wait for: a service in a VM, or else fencings and running operations. A
+    /// Returns what the resource's change has to wait for: a VM or host that boots, or else fencings and running operations. A
     /// change that is stuck, or a resource that is not healthy afterwards or is busy itself, gets only the first kind.
     List<Cause> delays(Primitive primitive) {
         Outcome outcome = decided.outcome(primitive);
@@ -133,12 +133,27 @@ final class CauseSearch {
                         .serviceWait()
                         .or(() ->
                                 Optional.ofNullable(
-                                        decided.serviceWaits().get(primitive.baseId())));
+                                        decided.deferred().serviceWaits().get(primitive.baseId())));
         if (service.isPresent())
             return List.of(
                     new Reason.WaitsForService(
                                     outcome.name(), service.get().resource(), service.get().until())
                             .asLeaf());
+        Optional<Reason> boot =
+                situation
+                        .hostWait()
+                        .filter(_ -> outcome.is(Verb.START))
+                        .<Reason>map(it ->
+                                new Reason.WaitsForHosts(outcome.name(), it.hosts(), it.until()))
+                        .or(() ->
+                                Optional.ofNullable(
+                                                decided.deferred()
+                                                        .bootWaits()
+                                                        .get(primitive.baseId()))
+                                        .map(it ->
+                                                new Reason.WaitsForBoots(
+                                                        outcome.name(), it.booting(), it.limit())));
+        if (boot.isPresent()) return List.of(boot.get().asLeaf());
         boolean hasUnconfirmedFailure =
                 situation.unconfirmedFailures().stream()
                         .anyMatch(it -> it.isOpen() && it.resource() == primitive);
@@ -259,6 +274,8 @@ final class CauseSearch {
                 && (it.reason() == HoldReason.Plain.CANCELLED
                         || it.reason() instanceof HoldReason.GivesWay
                         || it.reason() instanceof HoldReason.AwaitsJob
+                        || it.reason() instanceof HoldReason.AwaitsStorage
+                        || it.reason() instanceof HoldReason.LastCopy
                         || it.reason() instanceof HoldReason.NoFitHost)) return List.of();
         boolean spares = hold instanceof Hold it && it.reason() instanceof HoldReason.Spares;
         // The resource is held because of the state of another one, so explain that one's outcome.

@@ -16,8 +16,7 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlannedAction;
-import io.systole.scheduler.recovery.AwaitedServices;
-import io.systole.scheduler.service.ServiceWait;
+import io.systole.scheduler.recovery.DeferredActions;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,7 +54,7 @@ final class DecidedPlan {
     private final Map<String, String> masked = new HashMap<>();
 
     private final Outcome.Status status;
-    private @Nullable Map<String, ServiceWait> serviceWaits;
+    private @Nullable DeferredActions deferred;
 
     /// @param rounds the plans of all planning rounds of this decision, in order
     /// @param neverBegun the planned actions that wait forever
@@ -86,10 +85,9 @@ final class DecidedPlan {
         }
     }
 
-    /// Returns the waits for services, by the id of the resource whose start or migration waits.
-    Map<String, ServiceWait> serviceWaits() {
-        if (serviceWaits == null) serviceWaits = new AwaitedServices(plan, situation).waits();
-        return serviceWaits;
+    DeferredActions deferred() {
+        if (deferred == null) deferred = new DeferredActions(plan, situation);
+        return deferred;
     }
 
     /// Returns the plan of the last round before this hold was added, which shows what the hold prevents. Empty if the hold

@@ -167,10 +167,13 @@ public final class Explanation {
         causes.addAll(new ApparentObstacles(decided()).of(primitive));
         for (UnconfirmedFailure failure : situation.unconfirmedFailures())
             if (failure.resource() == primitive
+                    && situation.storageOutage(primitive).isEmpty()
                     && UnconfirmedFailureState.of(failure)
                             instanceof UnconfirmedFailureState.Open open)
                 causes.addFirst(
                         new Reason.AskedAgain(open.resource(), open.node(), open.words()).asLeaf());
+        if (observation().isAllOnStandby() && primitive.isVm())
+            causes.add(new Reason.AllOnStandby().asLeaf());
         addFailedCheck(primitive, causes);
         // The operator's `--reason` is added, unless a cause already names a request.
         if (Cause.reasons(causes).stream().noneMatch(Reason.Requested.class::isInstance))

@@ -144,12 +144,23 @@ final class NodeObstacles {
             return List.of(notConsidered(resource, node));
         Score score = scores.of(node);
         if (!score.isNegative()) return List.of();
-        return ScorePart.of(scores, node).stream()
-                .filter(it -> it.points().isNegative())
-                .filter(it -> it.points().isMinusInfinity() || !score.isMinusInfinity())
-                .flatMap(part -> bans(resource, node, part).stream())
-                .distinct()
-                .toList();
+        List<Cause> all =
+                ScorePart.of(scores, node).stream()
+                        .filter(it -> it.points().isNegative())
+                        .filter(it -> it.points().isMinusInfinity() || !score.isMinusInfinity())
+                        .flatMap(part -> bans(resource, node, part).stream())
+                        .distinct()
+                        .toList();
+        var real = all.stream().filter(it -> !isEcho(it)).toList();
+        return real.isEmpty() ? all : real;
+    }
+
+    /// Whether the ban comes from a mandatory colocation in which no cause was found. Partners pass their bans back and forth, so
+    /// beside another ban it only repeats that one.
+    private static boolean isEcho(Cause cause) {
+        return cause.reason() instanceof Reason.Banned(_, _, var by)
+                && by.points().isMinusInfinity()
+                && (by.kind() == ScorePart.Kind.COLOCATION || by.kind() == ScorePart.Kind.PARTNER);
     }
 
     private List<Cause> bans(Resource resource, Node node, ScorePart part) {
@@ -363,10 +374,21 @@ final class NodeObstacles {
     }
 
     /// Explains how the colocation's dependent keeps the resource off the node; empty unless the dependent has reasons of its own
-    /// to avoid the node.
+    /// to avoid the node, or is there and must be kept apart.
     List<Cause> dependent(Resource resource, Node node, Colocation colocation) {
         Resource partner = colocation.dependent();
-        if (colocation.score().isNegative()) return List.of();
+        if (colocation.score().isNegative())
+            return colocation.score().isMandatory()
+                            && partner.primitives().stream()
+                                    .anyMatch(it -> decided.isPlaced(it, node))
+                    ? List.of(
+                            new Reason.PartnerThere(
+                                            resource.plainName(),
+                                            node.name(),
+                                            partner.plainName(),
+                                            ResourceLink.of(colocation))
+                                    .asLeaf())
+                    : List.of();
         var why = new ArrayList<Cause>();
         for (Primitive part : partner.primitives())
             if (why.isEmpty() && !decided.isPlaced(part, node)) {

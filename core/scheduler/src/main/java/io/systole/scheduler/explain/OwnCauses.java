@@ -69,7 +69,14 @@ final class OwnCauses {
                             .orElseGet(() ->
                                     new Reason.Blocked(name).causedBy(blockCauses(primitive))));
         if (!assignment.isManaged(primitive)) found.addAll(unmanaged(primitive));
-        if (inventory.options().stopAll()) found.add(new Reason.EverythingStopped().asLeaf());
+        situation
+                .storageOutage(primitive)
+                .ifPresent(it ->
+                        found.add(
+                                new Reason.WaitsForStorage(name, it.storage(), it.describe())
+                                        .asLeaf()));
+        if (inventory.options().isShutDown()) found.add(new Reason.ClusterShutDown().asLeaf());
+        else if (inventory.options().stopAll()) found.add(new Reason.EverythingStopped().asLeaf());
         if (primitive.targetRole() == Role.STOPPED)
             found.add(
                     new Reason.Disabled(name, /* requested= */ true)

@@ -134,6 +134,17 @@ public sealed interface Reason {
     /// @param partner the VM that has been started, which may be the resource itself
     record WaitsForService(String resource, String partner, Instant until) implements Reason {}
 
+    /// It waits until one of the partners has booted, because `start-limit` allows only `most` boots at a time.
+    record WaitsForBoots(String resource, List<String> partners, int most) implements Reason {}
+
+    /// It starts when the nodes are back after `systole shutdown`, at the latest at `until`.
+    record WaitsForHosts(String resource, List<NodeName> nodes, Instant until) implements Reason {}
+
+    /// Nothing is done to it while storage does not answer.
+    ///
+    /// @param partner the storage, which may be the resource itself
+    record WaitsForStorage(String resource, String partner, String detail) implements Reason {}
+
     record WaitsForFencing(String resource, NodeName node) implements Reason {}
 
     // ---- The resource itself, on whatever node.
@@ -255,6 +266,12 @@ public sealed interface Reason {
 
     /// The option `stop-all-resources` is set.
     record EverythingStopped() implements Reason {}
+
+    /// `systole shutdown` is in force.
+    record ClusterShutDown() implements Reason {}
+
+    /// All hosts are on standby, probably in order to stop the cluster.
+    record AllOnStandby() implements Reason {}
 
     /// Fencing is enabled without a fence device, so nothing can be managed.
     record NoFenceDevice() implements Reason {}

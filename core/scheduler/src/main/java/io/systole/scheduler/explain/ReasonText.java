@@ -2,12 +2,14 @@ package io.systole.scheduler.explain;
 
 import static java.util.stream.Collectors.joining;
 
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.model.MemoryAttributes;
 import io.systole.model.NameList;
 import io.systole.model.Score;
 import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.observe.UnconfirmedFailureState;
+import io.systole.scheduler.service.BootWait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -92,6 +94,18 @@ final class ReasonText {
                     "%s waits for the %s of %s on %s: Pacemaker starts a new transition only when all running operations have ended"
                             .formatted(
                                     name, task.isMigration() ? "migration" : task, partner, node);
+            case Reason.WaitsForBoots(var name, var partners, var most) ->
+                    name + " waits for " + new BootWait(partners, most).describe();
+            case Reason.WaitsForHosts(var name, var nodes, var until) ->
+                    name + " waits for " + new ClusterShutdown.HostWait(nodes, until).describe();
+            case Reason.WaitsForStorage it ->
+                    it.resource().equals(it.partner())
+                            ? it.detail()
+                            : it.resource() + " is left alone: " + it.detail();
+            case Reason.ClusterShutDown() ->
+                    "the cluster is shut down until all hosts have rebooted, or until `systole shutdown --cancel`";
+            case Reason.AllOnStandby() ->
+                    "all hosts are on standby; to stop the whole cluster, use `systole shutdown` instead";
             case Reason.WaitsForFencing it ->
                     it.resource() + " waits until " + it.node() + " is fenced";
             case Reason.ShallRun(var name) -> name + " is enabled, and nothing prevents its start";
@@ -287,7 +301,10 @@ final class ReasonText {
         String fact = ban.resource() + " may not run on " + nodes;
         if (by.kind() == ScorePart.Kind.HOLD || by.kind() == ScorePart.Kind.MIGRATION)
             return fact + " now: " + by.name();
-        if (by.kind() == ScorePart.Kind.HISTORY) return fact + " until it is cleaned up";
+        if (by.kind() == ScorePart.Kind.HISTORY)
+            return fact
+                    + " until it is cleaned up"
+                    + (by.by().equals("on-fail=stop") ? " (on-fail=stop)" : "");
         return fact
                 + ": "
                 + by.describe()

@@ -14,6 +14,7 @@ import io.systole.scheduler.replanning.PlanRestrictions;
 import io.systole.scheduler.replanning.PlanReview;
 import io.systole.scheduler.replanning.RunningResources;
 import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Decides which resources are held on their nodes, so that a new plan interrupts nothing without consent. Under `continuity`,
@@ -51,8 +52,11 @@ public final class HoldPlanner {
 
     /// Returns the holds that do not depend on a plan.
     public Holds standingHolds() {
-        var wanted = new StandingHolds(situation, running).find();
-        var bans = new BannedStarts(situation).standing();
+        var storage = new StorageHolds(situation, running, needs);
+        var wanted = new ArrayList<>(new StandingHolds(situation, running).find());
+        wanted.addAll(storage.holds());
+        var bans = new ArrayList<>(new BannedStarts(situation).standing());
+        bans.addAll(storage.bans());
         return wanted.isEmpty() && bans.isEmpty()
                 ? Holds.NONE
                 : Holds.NONE.with(new ColocatedHolds(running).addTo(wanted), bans);

@@ -1,6 +1,7 @@
 package io.systole.scheduler.inventory;
 
 import io.systole.cib.config.Sbd;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.model.Interval;
 import io.systole.model.Score;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.Optional;
 /// @param cancelRemoved    whether recurring operations that are no longer configured are cancelled
 /// @param unfencing        whether any resource requires or provides unfencing
 /// @param health           how node health is converted to scores
+/// @param shutdown         while it is in force, all resources stop, whatever the quorum, and fencing is disabled
 public record ClusterOptions(
         Map<String, String> raw,
         NoQuorum noQuorum,
@@ -44,7 +46,8 @@ public record ClusterOptions(
         Interval shutdownLockLimit,
         boolean unfencing,
         Health health,
-        PlacementStrategy placement) {
+        PlacementStrategy placement,
+        Optional<ClusterShutdown> shutdown) {
 
     public enum NoQuorum {
         STOP,
@@ -90,6 +93,19 @@ public record ClusterOptions(
                 .flatMap(Interval::parse)
                 .map(Interval::toDuration)
                 .orElse(Duration.ofSeconds(60));
+    }
+
+    /// Returns `storage-wait`: how long storage that answers on no host is waited for; 0: not at all.
+    public Duration storageWait() {
+        return raw("storage-wait")
+                .flatMap(Interval::parse)
+                .map(Interval::toDuration)
+                .orElse(Duration.ofMinutes(30));
+    }
+
+    /// Whether `systole shutdown` is in force.
+    public boolean isShutDown() {
+        return shutdown.filter(ClusterShutdown::isInForce).isPresent();
     }
 
     /// A property as written, if set.

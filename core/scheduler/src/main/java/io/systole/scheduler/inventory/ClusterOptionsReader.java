@@ -4,6 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.config.NameValueTable;
 import io.systole.cib.config.Sbd;
 import io.systole.cib.rule.RuleContext;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.Score;
@@ -11,6 +12,7 @@ import io.systole.scheduler.inventory.ClusterOptions.Health;
 import io.systole.scheduler.inventory.ClusterOptions.HealthStrategy;
 import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -33,16 +35,19 @@ final class ClusterOptionsReader {
         raw.keySet().removeIf(name -> cib.pacemaker().nameInsteadOf(name).isPresent());
     }
 
-    static ClusterOptions read(Cib cib, RuleContext context) {
-        return new ClusterOptionsReader(cib, context).options();
+    static ClusterOptions read(Cib cib, RuleContext context, Instant now) {
+        return new ClusterOptionsReader(cib, context).options(ClusterShutdown.in(cib.root(), now));
     }
 
-    private ClusterOptions options() {
-        boolean fencing = flag("fencing-enabled", "stonith-enabled", true);
+    private ClusterOptions options(Optional<ClusterShutdown> shutdown) {
+        boolean isShutDown = shutdown.filter(ClusterShutdown::isInForce).isPresent();
+        // Nothing starts during a shutdown, so no fencing is needed. Without power it might never
+        // end.
+        boolean fencing = !isShutDown && flag("fencing-enabled", "stonith-enabled", true);
         // The last argument of flag() is the default. A second name is the legacy name.
         return new ClusterOptions(
                 Collections.unmodifiableMap(raw),
-                noQuorum(fencing),
+                isShutDown ? NoQuorum.IGNORE : noQuorum(fencing),
                 flag("symmetric-cluster", true),
                 flag("maintenance-mode", false),
                 flag("start-failure-is-fatal", true),
@@ -56,14 +61,15 @@ final class ClusterOptionsReader {
                 flag("fence-remote-without-quorum", false),
                 interval("priority-fencing-delay"),
                 interval("node-pending-timeout"),
-                flag("stop-all-resources", false),
+                isShutDown || flag("stop-all-resources", false),
                 flag("stop-removed-resources", "stop-orphan-resources", true),
                 flag("cancel-removed-actions", "stop-orphan-actions", true),
                 flag("shutdown-lock", false),
                 interval("shutdown-lock-limit"),
                 cib.configuration().mentionsUnfencing(),
                 health(),
-                placement());
+                placement(),
+                shutdown);
     }
 
     /// A partition that never had quorum can't fence because of lost quorum, so it stops its resources instead.

@@ -56,7 +56,7 @@ public final class Inventory {
 
     /// Returns the scheduling policy that is set in the CIB. An invalid value counts as not set.
     public static Optional<Policy> configuredPolicy(Cib cib, Instant now) {
-        var options = ClusterOptionsReader.read(cib, RuleContext.at(now, _ -> {}));
+        var options = ClusterOptionsReader.read(cib, RuleContext.at(now, _ -> {}), now);
         return options.raw("scheduling-policy")
                 .map(word -> word.toLowerCase(Locale.ROOT))
                 .flatMap(Policy::named);

@@ -40,7 +40,7 @@ public final class InventoryBuilder {
         this.changes = new NextChange(now);
         this.ruleChanges = new NextChange(now);
         var context = RuleContext.at(now, ruleChanges);
-        this.options = ClusterOptionsReader.read(cib, context);
+        this.options = ClusterOptionsReader.read(cib, context, now);
         this.nodes = new NodeRegistry(cib, options, context);
         this.resources = new ResourceRegistry();
         this.parameters = new Parameters(context);

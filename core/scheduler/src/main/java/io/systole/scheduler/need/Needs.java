@@ -10,9 +10,12 @@ import io.systole.scheduler.constraint.Ordering.Event;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -66,6 +69,22 @@ public final class Needs {
     /// Returns the needs of the primitive, including those of its *lineage*: the group or clone that it belongs to.
     public List<Need> of(Primitive dependant) {
         return cache.computeIfAbsent(dependant, this::find);
+    }
+
+    /// Returns the configured ids of the primitives that need the storage, also through further layers of it. A resource that
+    /// only depends on one of its VMs is no user.
+    public Set<String> usersOf(Primitive storage, Inventory inventory) {
+        var users = new LinkedHashSet<String>();
+        var layers = new ArrayDeque<>(List.of(storage));
+        while (!layers.isEmpty()) {
+            Primitive layer = layers.poll();
+            for (Resource resource : inventory.all())
+                if (resource instanceof Primitive it
+                        && of(it).stream().anyMatch(need -> need.includes(layer))
+                        && users.add(it.baseId())
+                        && !it.isVm()) layers.add(it);
+        }
+        return Collections.unmodifiableSet(users);
     }
 
     /// Returns the dependencies whose boot restarts the primitive. Only orderings count, and of these neither those after

@@ -1,5 +1,6 @@
 package io.systole.scheduler.observe;
 
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.HostFact;
 import io.systole.model.AgentName;
@@ -16,13 +17,19 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.ClusterOptions;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OnFail;
 import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.observe.ResourceObserver.Pending;
+import io.systole.scheduler.service.BootWait;
 import io.systole.scheduler.service.ServiceHealth;
+import io.systole.scheduler.situation.NodeCondition;
+import io.systole.scheduler.situation.ReplicationFinder;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.situation.UncertainVmFinder;
+import io.systole.scheduler.storage.Replication;
+import io.systole.scheduler.storage.StorageOutage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -226,6 +233,22 @@ public final class Observation {
                 : Duration.ZERO;
     }
 
+    /// Whether a failed stop of the primitive gets its node fenced.
+    public synchronized boolean fencesAfterFailedStop(String resourceName) {
+        return situation.inventory().all().stream()
+                .anyMatch(resource ->
+                        resource instanceof Primitive it
+                                && it.baseId().equals(resourceName)
+                                && OperationOptions.of(
+                                                        situation.inventory(),
+                                                        it,
+                                                        Task.STOP,
+                                                        Interval.ONCE,
+                                                        /* node= */ Optional.empty())
+                                                .onFail(/* managed= */ true)
+                                        == OnFail.FENCE);
+    }
+
     /// Whether the primitive has a recurring monitor.
     public boolean isMonitored(String resourceName) {
         return situation.inventory().resource(resourceName).orElse(null) instanceof Primitive it
@@ -233,8 +256,45 @@ public final class Observation {
                         .anyMatch(op -> op.isEnabled() && op.interval().isRecurring());
     }
 
+    /// Returns the outages of storage that are open.
+    public List<StorageOutage> storageOutages() {
+        return situation.storageOutages();
+    }
+
+    public synchronized List<Replication> replications() {
+        return ReplicationFinder.find(situation);
+    }
+
+    /// Returns the hosts for which the first starts after `systole shutdown` wait.
+    public Optional<ClusterShutdown.HostWait> hostWait() {
+        return situation.hostWait();
+    }
+
+    /// Whether `start-limit` is set anywhere.
+    public boolean limitsStarts() {
+        return BootWait.isPossibleIn(situation.inventory());
+    }
+
+    /// Whether several hosts are online, and an operator has put all of them on standby without `systole shutdown`.
+    public boolean isAllOnStandby() {
+        var online =
+                situation.inventory().nodes().stream()
+                        .filter(it -> !it.isGuest())
+                        .map(situation::of)
+                        .filter(NodeCondition::online)
+                        .toList();
+        return online.size() > 1
+                && online.stream()
+                        .allMatch(it -> it.standbyKind() == NodeCondition.Standby.REQUESTED)
+                && !situation.inventory().options().isShutDown();
+    }
+
+    /// Leaves out the failures that the [#storageOutages] explain.
     public List<UnconfirmedFailureState> unconfirmedFailures() {
-        return situation.unconfirmedFailures().stream().map(UnconfirmedFailureState::of).toList();
+        return situation.unconfirmedFailures().stream()
+                .filter(it -> !it.isOpen() || situation.storageOutage(it.resource()).isEmpty())
+                .map(UnconfirmedFailureState::of)
+                .toList();
     }
 
     /// Returns the attributes of the nodes that are online.

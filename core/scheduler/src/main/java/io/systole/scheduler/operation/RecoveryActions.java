@@ -40,6 +40,8 @@ public final class RecoveryActions {
                     draft.obtain(resource, task, interval, Optional.of(node), Necessity.OPTIONAL);
             case RecoveryNeed.FailuresExpired(var resource, var node, var _, var afterFencingOf) ->
                     clearFailures(planning, resource, node, afterFencingOf);
+            case RecoveryNeed.ProbeUnanswered(var resource, var node) ->
+                    draft.obtain(resource, Task.DELETE, node, Necessity.REQUIRED);
             case RecoveryNeed.HistoryObsolete(var resource, var node) ->
                     draft.obtain(resource, Task.FORGET_HISTORY, node, Necessity.REQUIRED);
         }

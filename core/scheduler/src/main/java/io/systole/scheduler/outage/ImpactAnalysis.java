@@ -12,7 +12,6 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
-import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.DeadlockDetector;
 import io.systole.scheduler.plan.MoveKind;
@@ -252,7 +251,7 @@ public final class ImpactAnalysis {
                             hold.node().name(),
                             /* because= */ text,
                             /* kind= */ text,
-                            /* awaitsJob= */ hold.reason() instanceof HoldReason.AwaitsJob);
+                            hold.reason().awaited());
                 })
                 .toList();
     }

@@ -2,6 +2,7 @@ package io.systole.scheduler.placement;
 
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.storage.StorageOutage;
 import java.util.Optional;
 
 /// The reason for a [Holds.Ban], which keeps a resource off a node in this transition.
@@ -32,6 +33,9 @@ public sealed interface BanReason {
     /// A start would lose what the guest has written to another image.
     record DiskOutdated(OutdatedDisk disk) implements BanReason {}
 
+    /// A start would hang.
+    record AwaitsStorage(StorageOutage outage) implements BanReason {}
+
     /// The resource is stopped so that its host can shut down.
     record Shutdown() implements BanReason {}
 
@@ -58,6 +62,7 @@ public sealed interface BanReason {
             case InstanceNotReady it -> Optional.of(it.instance());
             case Unfit _,
                     DiskOutdated _,
+                    AwaitsStorage _,
                     Shutdown _,
                     Displaced _,
                     CannotStart _,
@@ -79,6 +84,7 @@ public sealed interface BanReason {
             case InstanceNotReady _ -> "it needs " + other + ", which is not ready there";
             case Unfit it -> it.defect();
             case DiskOutdated it -> it.disk().describe();
+            case AwaitsStorage it -> it.outage().describe();
             case NoRoom _ -> "that node has no room for it";
             case CannotStart _ -> "it can't start yet, and another resource needs the room";
             case TriedLast _ -> "migrating it there has failed, and another node is tried first";

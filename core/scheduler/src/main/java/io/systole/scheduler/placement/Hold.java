@@ -57,6 +57,8 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
             case HoldReason.AwaitsJob(var job) ->
                     "it migrates when %s has ended (if that is stuck, run on %s: %s)"
                             .formatted(job.describe(), node, job.abortCommand());
+            case HoldReason.AwaitsStorage(var outage) -> outage.describe();
+            case HoldReason.LastCopy(var replication) -> replication.describe();
             case HoldReason.GivesWay(var work) -> work.describe() + " comes before its migration";
             case HoldReason.Plain.DRAIN_STAY -> node + " is drained, and on-drain is stay";
             case HoldReason.Plain.CANCELLED -> "its migration was cancelled";

@@ -4,6 +4,8 @@ import io.systole.cib.status.DiskJob;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.storage.Replication;
+import io.systole.scheduler.storage.StorageOutage;
 import io.systole.scheduler.transfer.UrgentWork;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +49,12 @@ public sealed interface HoldReason {
     /// Its hypervisor would refuse the migration until the job has ended.
     record AwaitsJob(DiskJob job) implements HoldReason {}
 
+    /// Each of its operations would hang.
+    record AwaitsStorage(StorageOutage outage) implements HoldReason {}
+
+    /// It is the last current copy of replicated storage, or needs that.
+    record LastCopy(Replication replication) implements HoldReason {}
+
     /// Its migration is left for a later transition.
     record GivesWay(UrgentWork work) implements HoldReason {}
 
@@ -81,9 +89,21 @@ public sealed interface HoldReason {
                     CleanUp _,
                     NoFitHost _,
                     AwaitsJob _,
+                    AwaitsStorage _,
+                    LastCopy _,
                     GivesWay _,
                     Plain _ ->
                     Optional.empty();
+        };
+    }
+
+    /// Returns what the resource waits for, as a noun phrase, if the hold ends with that and needs no operator.
+    default Optional<String> awaited() {
+        return switch (this) {
+            case AwaitsJob _ -> Optional.of("a backup or block job");
+            case LastCopy(var it) when it.isBehind() ->
+                    Optional.of("the resync of " + it.resource());
+            default -> Optional.empty();
         };
     }
 }

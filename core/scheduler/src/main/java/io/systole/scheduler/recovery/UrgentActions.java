@@ -26,7 +26,7 @@ import java.util.Set;
 /// shutdowns. [PostponedMigrations] lets voluntary migrations give way to them.
 public final class UrgentActions {
     /// A resource with more failures than this may fail again in each transition. A failed start counts as INFINITY by default.
-    private static final int MAX_FAILURES = 3;
+    static final int MAX_FAILURES = 3;
 
     private final Situation situation;
     private final PlanPaths paths;
@@ -48,6 +48,8 @@ public final class UrgentActions {
         for (PlannedAction action : possible.chosen())
             if (action.is(Task.MONITOR))
                 urgentMonitor(action).ifPresent(it -> works.put(action, it));
+            else if (action.is(Task.STOP) && situation.inventory().options().isShutDown())
+                works.put(action, new UrgentWork.Shutdown("the cluster"));
             else if (action.is(Task.SHUTDOWN))
                 works.put(
                         action,

@@ -22,7 +22,8 @@ public record RunningResources(Situation situation, Constraints constraints) {
     public boolean canBeHeld(Primitive resource) {
         return isHealthy(resource)
                 && resource.targetRole() != Role.STOPPED
-                && !resource.isRemoved();
+                && !resource.isRemoved()
+                && !situation.inventory().options().isShutDown();
     }
 
     /// Whether the resource has not failed, and the cluster may act on it: it is managed, not blocked, and not frozen by a

@@ -41,4 +41,7 @@ public sealed interface RecoveryNeed {
 
     /// The resource's history on the node must be deleted (obsolete shutdown lock).
     record HistoryObsolete(Primitive resource, Node node) implements RecoveryNeed {}
+
+    /// The probe has timed out while the storage was away. The history is deleted, so that it is repeated.
+    record ProbeUnanswered(Primitive resource, Node node) implements RecoveryNeed {}
 }

@@ -1,6 +1,7 @@
 package io.systole.scheduler.situation;
 
 import io.systole.cib.rule.RuleContext.Changes;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.DiskJob;
 import io.systole.cib.status.TicketState;
 import io.systole.model.Behavior;
@@ -14,6 +15,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.RunningReport;
+import io.systole.scheduler.storage.StorageOutage;
 import io.systole.scheduler.transfer.ShutdownDeadline;
 import io.systole.scheduler.transfer.TransferTimeout;
 import java.time.Duration;
@@ -83,6 +85,14 @@ public interface Situation {
 
     /// Returns the failed monitors of running resources that don't count as failures, or not yet.
     List<UnconfirmedFailure> unconfirmedFailures();
+
+    /// Returns the outages of storage that are open.
+    List<StorageOutage> storageOutages();
+
+    /// Returns an open outage of the resource, or of storage that it needs.
+    default Optional<StorageOutage> storageOutage(Primitive resource) {
+        return storageOutages().stream().filter(it -> it.affects(resource)).findFirst();
+    }
 
     /// Returns the VMs that count as healthy, although their hypervisor reports them as absent.
     List<SuspectedCrash> suspectedCrashes();
@@ -159,6 +169,15 @@ public interface Situation {
     default boolean isDownOrLosesNode(Primitive resource) {
         return !isServing(resource)
                 || of(resource).active().stream().anyMatch(node -> of(node).shuttingDown());
+    }
+
+    /// Returns the hosts for which the first starts after `systole shutdown` wait. Without probes nothing shows since when.
+    default Optional<ClusterShutdown.HostWait> hostWait() {
+        return inventory()
+                .options()
+                .shutdown()
+                .filter(_ -> inventory().options().startupProbes())
+                .flatMap(it -> it.hostWait(now()));
     }
 
     default Instant now() {

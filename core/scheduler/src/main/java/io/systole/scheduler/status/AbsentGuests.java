@@ -48,6 +48,7 @@ record AbsentGuests(SituationBuilder builder, OperationHistories status) {
                 && activity.managed
                 && !activity.maintenance
                 && !activity.failed
+                && !builder.storage.isAwaited(vm)
                 && activity.pending.isEmpty()
                 && activity.changeDoubt.isEmpty()
                 && (migration instanceof MigrationState.None

@@ -8,6 +8,7 @@ import io.systole.model.ExitCode;
 import io.systole.model.LenientParser;
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.alarm.StorageAnswer;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.alarm.UnconfirmedFailureReader;
 import io.systole.scheduler.inventory.Node;
@@ -117,6 +118,9 @@ final class HistoryReader {
         }
         if (builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES))
             entries = HistoryOrder.withLateFailureLast(entries);
+        boolean hasSilentProbe = builder.storage.excusesProbe(resource, node.node, entries);
+        if (hasSilentProbe)
+            entries = entries.stream().filter(it -> !StorageAnswer.isSilentProbe(it)).toList();
         // A failed monitor can be repeated only where the cluster may act on the resource.
         Optional<UnconfirmedFailure> unconfirmed =
                 node.online && !node.maintenance && !activity.maintenance && !activity.blocked
@@ -125,7 +129,8 @@ final class HistoryReader {
                                 resource,
                                 node.node,
                                 history.id(),
-                                entries)
+                                entries,
+                                builder.storage.outages())
                         : Optional.empty();
         if (unconfirmed.isPresent()) entries = excludeUnconfirmed(unconfirmed.get(), node, entries);
         // The replay adds the entries of the recurring operations that must be started again.
@@ -133,7 +138,17 @@ final class HistoryReader {
         var replay = new HistoryReplay(context, resource, node, rescheduled);
         for (HistoryEntry entry : entries) replay.read(entry);
         // Until its failure is confirmed, the resource counts as running here.
-        if (unconfirmed.isPresent()) replay.raiseToActive();
+        if (unconfirmed.isPresent() || hasSilentProbe) replay.raiseToActive();
+        if (node.isClean()
+                && unconfirmed.filter(it -> it.isOpen() || it.needsSteps()).isEmpty()
+                && replay.strategy() == OnFail.IGNORE) {
+            rescheduled.addAll(builder.storage.monitorsToRepeat(resource, entries));
+            // Pacemaker's own tools would go on showing the failed probe.
+            if (hasSilentProbe
+                    && !builder.storage.isAwaited(resource)
+                    && entries.getLast().succeeded())
+                builder.recoveryNeeds.add(new RecoveryNeed.ProbeUnanswered(resource, node.node));
+        }
 
         // Notes whether the monitor after a migration (`migration-check`) is still due. Its results
         // are left out of the history that later stages see.
@@ -191,7 +206,7 @@ final class HistoryReader {
                     /* masked= */ false);
         var counted = new ArrayList<>(entries);
         counted.removeAll(unconfirmed.failures());
-        if (!unconfirmed.needsSteps()) return counted;
+        if (!unconfirmed.needsSteps() && !unconfirmed.isOpen()) return counted;
         for (UnconfirmedFailure.Monitor monitor : unconfirmed.monitors()) {
             counted.removeIf(it -> it.interval().equals(monitor.interval()) && it.isPending());
             builder.recoveryNeeds.add(

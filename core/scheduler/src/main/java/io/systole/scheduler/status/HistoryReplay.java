@@ -260,8 +260,14 @@ final class HistoryReplay {
     private void handleFailure(HistoryEntry entry, OperationResult result) {
         var options = options(entry);
         OnFail onFail = options.onFail(activity.managed);
+        // During `systole shutdown`, one failure must not leave other VMs running until the power
+        // ends.
+        boolean isGivenUp =
+                builder.inventoryBuilder.options().isShutDown()
+                        && (entry.task().equals(Task.STOP) || entry.task().equals(Task.DEMOTE));
         boolean ignored =
-                onFail == OnFail.IGNORE
+                isGivenUp
+                        || onFail == OnFail.IGNORE
                         || (onFail == OnFail.RESTART_CONTAINER && entry.task().equals(Task.STOP));
         if (ignored) {
             applyExitCode(entry, entry.expectedExitCode(), /* masked= */ false);
@@ -425,7 +431,9 @@ final class HistoryReplay {
             activity.requestedRole = roleLimit;
         if (roleLimit == Role.STOPPED) {
             builder.scoreChanges.add(
-                    new ScoreChange.BanFromAll(resource.uniqueOwner(), "on-fail=stop"));
+                    new ScoreChange.BanFromAll(
+                            resource.uniqueOwner(),
+                            onFail == OnFail.STOP ? "on-fail=stop" : "reconnect_interval"));
         }
     }
 }

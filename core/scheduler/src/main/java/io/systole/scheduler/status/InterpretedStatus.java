@@ -22,6 +22,7 @@ import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.ScoreChange;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.storage.StorageOutage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -89,7 +90,13 @@ public final class InterpretedStatus implements Situation {
     }
 
     public static Situation read(InventoryBuilder inventoryBuilder) {
-        var builder = new SituationBuilder(inventoryBuilder);
+        return read(inventoryBuilder, List.of());
+    }
+
+    /// @param outages the outages of storage that an earlier reading has shown
+    public static Situation read(InventoryBuilder inventoryBuilder, List<StorageOutage> outages) {
+        for (StorageOutage it : outages) if (it.isOpen()) inventoryBuilder.changes().at(it.time());
+        var builder = new SituationBuilder(inventoryBuilder, outages);
         var status = new OperationHistories(inventoryBuilder.cib().status());
         var counts = new FailureCounts(builder, status);
         var digests = new OperationDigests(inventoryBuilder);
@@ -191,6 +198,11 @@ public final class InterpretedStatus implements Situation {
                         !of(it.resource()).failed()
                                 && of(it.resource()).active().contains(it.node()))
                 .toList();
+    }
+
+    @Override
+    public List<StorageOutage> storageOutages() {
+        return builder.storage.outages().stream().filter(StorageOutage::isOpen).toList();
     }
 
     @Override

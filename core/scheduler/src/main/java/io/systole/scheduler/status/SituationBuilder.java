@@ -1,7 +1,9 @@
 package io.systole.scheduler.status;
 
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.model.Behavior;
+import io.systole.model.Interval;
 import io.systole.model.Score;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.inventory.InventoryBuilder;
@@ -13,6 +15,7 @@ import io.systole.scheduler.situation.DeferredFailure;
 import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.ScoreChange;
+import io.systole.scheduler.storage.StorageOutage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 /// The shared state of all classes that read the status: a builder for each node and resource, and lists of what was
 /// found.
 final class SituationBuilder {
+    private static final Interval STORAGE_RETRY = new Interval(30_000);
+
     final InventoryBuilder inventoryBuilder;
+    final StorageHistories storage;
     final HostFacts facts = new HostFacts(this);
     final List<RecoveryNeed> recoveryNeeds = new ArrayList<>();
     final List<UnconfirmedFailure> unconfirmedFailures = new ArrayList<>();
@@ -36,7 +42,8 @@ final class SituationBuilder {
 
     private record FailureName(String key, Node node) {}
 
-    SituationBuilder(InventoryBuilder inventoryBuilder) {
+    SituationBuilder(InventoryBuilder inventoryBuilder, List<StorageOutage> outages) {
+        this.storage = new StorageHistories(inventoryBuilder.policy(), outages);
         this.inventoryBuilder = inventoryBuilder;
     }
 
@@ -57,9 +64,25 @@ final class SituationBuilder {
             builder = new ActivityBuilder(resource);
             if (inventoryBuilder.policy().has(Behavior.FOLLOW_UNMANAGED_PARENT))
                 builder.followUnmanagedParent();
+            if (mayBootLate(resource)) builder.failureTimeout = STORAGE_RETRY;
             resources.set(resource.index(), builder);
         }
         return builder;
+    }
+
+    /// Whether the resource is storage whose server may boot more slowly than the hosts after `systole shutdown`. One failed start
+    /// would keep it off a host for good.
+    private boolean mayBootLate(Resource resource) {
+        return inventoryBuilder
+                        .options()
+                        .shutdown()
+                        .filter(it ->
+                                it.phase() instanceof ClusterShutdown.Phase.Rebooted
+                                        && it.isReturning(inventoryBuilder.now()))
+                        .isPresent()
+                && resource instanceof Primitive it
+                && it.agent().isStorage()
+                && !resource.options().failureTimeout().isRecurring();
     }
 
     /// Bans this resource and all its descendants.

@@ -5,7 +5,7 @@ package io.systole.scheduler.transfer;
 public sealed interface UrgentWork {
     record Fencing(String subject) implements UrgentWork {}
 
-    /// The shutdown of a host, which has a deadline.
+    /// The shutdown of a host or of the cluster, which has a deadline.
     record Shutdown(String subject) implements UrgentWork {}
 
     record Recovery(String subject) implements UrgentWork {}

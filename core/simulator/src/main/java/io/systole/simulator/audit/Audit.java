@@ -6,27 +6,18 @@ import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.explain.Cause;
-import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.audit.AuditFinding.Effect;
-import io.systole.simulator.audit.AuditFinding.Tried;
-import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Goal;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Simulates the drain, the loss and the return of each host, and finds the unexpected interruptions and their fixes. Used by
@@ -152,7 +143,15 @@ public record Audit(
                 .filter(outage ->
                         findings.stream()
                                 .anyMatch(it ->
-                                        it.remedy().isPresent()
+                                        it.remedy()
+                                                        .filter(tried ->
+                                                                !tried.left()
+                                                                        .getOrDefault(
+                                                                                impact.host(),
+                                                                                List.of())
+                                                                        .contains(
+                                                                                outage.resource()))
+                                                        .isPresent()
                                                 && it.event() == impact.event()
                                                 && it.hosts().contains(impact.host())
                                                 && it.resources().contains(outage.resource())))
@@ -161,20 +160,7 @@ public record Audit(
 
     /// The key of one finding. Interruptions belong together if they have the same event and effect, and the same resource or
     /// group as their root cause.
-    private record Origin(HostScenario event, String root, Effect effect) {}
-
-    /// The effect of one simulated event on one resource.
-    ///
-    /// @param root the resource at which the interruption begins
-    /// @param rules the constraints through which it spreads
-    /// @param goal what a fix must achieve for this resource
-    private record AffectedResource(
-            EventImpact trial,
-            String resource,
-            String root,
-            String because,
-            List<String> rules,
-            Goal goal) {}
+    record Origin(HostScenario event, String root, Effect effect) {}
 
     /// Groups the impacts into findings, the worst first.
     private static List<DraftFinding> draftFindings(Cib cib, List<EventImpact> trials) {
@@ -264,76 +250,5 @@ public record Audit(
 
     private static boolean isCloneInstance(HeldResource held) {
         return !InstanceName.base(held.resource()).equals(held.resource());
-    }
-
-    /// A finding before the search for a fix. `worst` has the affected resources of the host that has the most.
-    private record DraftFinding(AuditFinding finding, List<AffectedResource> worst) {
-        static DraftFinding of(Origin origin, List<AffectedResource> affected) {
-            var byHost =
-                    affected.stream()
-                            .collect(
-                                    Collectors.groupingBy(
-                                            it -> it.trial().host(),
-                                            LinkedHashMap::new,
-                                            Collectors.toList()));
-            List<AffectedResource> worst =
-                    Collections.max(byHost.values(), Comparator.comparingInt(List::size));
-            // The cause equals `because` until `advised` has removed the event itself from it.
-            return new DraftFinding(
-                    new AuditFinding(
-                            origin.event(),
-                            worst.getFirst().root(),
-                            /* because= */ worst.getFirst().because(),
-                            /* cause= */ worst.getFirst().because(),
-                            worst.stream().flatMap(it -> it.rules().stream()).distinct().toList(),
-                            List.copyOf(byHost.keySet()),
-                            affected.stream().map(AffectedResource::resource).distinct().toList(),
-                            origin.effect(),
-                            /* remedy= */ Optional.empty()),
-                    worst);
-        }
-
-        /// Returns the finding with a fix for all resources in `worst`, or else with a fix for only the last of them.
-        /// Such a fix may help others too, so a simulation counts how many it helps.
-        AuditFinding advised(EventSimulator events) {
-            EventImpact impact = worst.getFirst().trial();
-            Schedule schedule = events.schedule(impact.host(), impact.event(), impact.policy());
-            var advisor = Advisor.of(events.present(impact.policy())).forWhatIf(schedule);
-            var goals = worst.stream().map(AffectedResource::goal).toList();
-            // No fix may undo the drain or loss of this host.
-            var given = Set.of(impact.host());
-            var fix = advisor.fix(new Goal.All(goals), given);
-            if (fix.isEmpty() && goals.size() > 1) fix = advisor.fix(goals.getLast(), given);
-            Optional<Tried> tried =
-                    fix.map(found -> {
-                        if (found.goal() instanceof Goal.All)
-                            return new Tried(found, /* avoided= */ goals.size(), goals.size());
-                        var plan = found.appliedTo(schedule.input()).schedule().explanation();
-                        int avoided = (int) goals.stream().filter(it -> it.isMet(plan)).count();
-                        return new Tried(found, avoided, goals.size());
-                    });
-            return finding.with(causes(schedule, impact.host()), tried);
-        }
-
-        /// Summarizes the causes, without the event itself and its mere consequences.
-        private String causes(Schedule schedule, NodeName host) {
-            List<Cause> all = worst.getFirst().goal().causes(schedule.explanation());
-            var left = withoutEvent(all, host);
-            return left.isEmpty() ? finding.cause() : Cause.inBrief(left);
-        }
-
-        /// Removes the causes that only restate the event: the host's state, the wait for fencing, and the host's promotion
-        /// score.
-        private static List<Cause> withoutEvent(List<Cause> causes, NodeName host) {
-            return causes.stream()
-                    .filter(it ->
-                            !(it.reason() instanceof Reason.NodeUnfit unfit
-                                            && unfit.node().equals(host))
-                                    && !(it.reason() instanceof Reason.WaitsForFencing)
-                                    && !(it.reason() instanceof Reason.PromotionScore score
-                                            && score.node().equals(host)))
-                    .map(it -> it.reason().causedBy(withoutEvent(it.because(), host)))
-                    .toList();
-        }
     }
 }

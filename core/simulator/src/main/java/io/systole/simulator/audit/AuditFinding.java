@@ -4,6 +4,7 @@ import io.systole.model.NodeName;
 import io.systole.simulator.remedy.Fix;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A finding of an [Audit]: the interruptions that have the same resource as their root cause, collected over all hosts.
@@ -62,5 +63,6 @@ public record AuditFinding(
     ///
     /// @param avoided how many interruptions the fix avoids, on the host whose event causes the most
     /// @param of      how many interruptions that event causes without the fix
-    public record Tried(Fix fix, int avoided, int of) {}
+    /// @param left    for each host, the resources that the fix does not help
+    public record Tried(Fix fix, int avoided, int of, Map<NodeName, List<String>> left) {}
 }

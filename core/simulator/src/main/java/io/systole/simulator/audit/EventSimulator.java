@@ -1,6 +1,7 @@
 package io.systole.simulator.audit;
 
 import io.systole.cib.Cib;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -15,6 +16,7 @@ import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.storage.StorageOutage;
 import io.systole.simulator.CibPruner;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.TransitionForecast;
@@ -68,11 +70,14 @@ final class EventSimulator {
         return Objects.requireNonNull(baseline.get(policy));
     }
 
-    /// Whether the cluster can recover anything. It can't in maintenance mode, without quorum or without a fence device, and
+    /// Whether the cluster can recover anything. It can't in maintenance mode or a shutdown, or without storage, quorum or a fence device, and
     /// each simulation would only show that again.
     boolean canRecover(Policy policy) {
         Observation state = baseline(policy).state();
         return !state.isInMaintenanceMode()
+                && !ClusterShutdown.isInForce(cib.root())
+                && baseline(Policy.CONTINUITY).state().storageOutages().stream()
+                        .allMatch(it -> it.stage() == StorageOutage.Stage.ASKING)
                 && (cib.hasQuorum()
                         || state.option("no-quorum-policy")
                                 .filter("ignore"::equalsIgnoreCase)
@@ -185,10 +190,14 @@ final class EventSimulator {
             List<Outage> outages,
             List<HeldResource> stays,
             List<EventImpact.Unpromoted> unpromoted) {
-        List<Outage> unexpected =
-                new UnexpectedOutages(host, event, plan.explanation()).among(outages);
+        var judge = new UnexpectedOutages(host, event, plan.explanation());
+        List<Outage> unexpected = judge.among(outages);
+        var ofServices =
+                outages.stream()
+                        .filter(it -> unexpected.contains(it) || !judge.isCoveredByOthers(it))
+                        .toList();
         return new EventImpact(
-                host, event, plan.input().policy(), outages, unexpected, stays, unpromoted);
+                host, event, plan.input().policy(), ofServices, unexpected, stays, unpromoted);
     }
 
     /// Returns the resources that stay on the host, because they are held, blocked or unmanaged.

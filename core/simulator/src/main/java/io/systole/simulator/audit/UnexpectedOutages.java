@@ -1,8 +1,12 @@
 package io.systole.simulator.audit;
 
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
+import io.systole.model.Role;
 import io.systole.scheduler.explain.ConstraintEffects;
 import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.util.Collection;
 import java.util.List;
@@ -31,7 +35,7 @@ record UnexpectedOutages(NodeName host, HostScenario event, Explanation plan) {
     /// return causes it.
     private boolean isUnexpected(Outage outage) {
         if (host.isSame(outage.resource())) return false; // The connection to the remote node.
-        if (!plan.host(outage.from()).equals(host)) return true;
+        if (!plan.host(outage.from()).equals(host)) return !isAbsentByDesign(outage);
         // A clone instance or a spare replica may stay down, because the others keep running.
         if (outage.to().isEmpty())
             return !outage.resource().contains(":") && !plan.isSpareReplica(outage.resource());
@@ -47,5 +51,25 @@ record UnexpectedOutages(NodeName host, HostScenario event, Explanation plan) {
     private boolean isGuestConnection(Outage outage) {
         var node = new NodeName(outage.resource());
         return !plan.host(node).equals(node);
+    }
+
+    /// Whether a clone instance gives way to a resource that it must avoid, and other instances keep running.
+    private boolean isAbsentByDesign(Outage outage) {
+        return isCoveredByOthers(outage)
+                && plan.whyNot(InstanceName.base(outage.resource()), outage.from()).stream()
+                        .flatMap(it -> it.obstacles().stream())
+                        .anyMatch(it -> it.reason() instanceof Reason.PartnerThere);
+    }
+
+    /// Whether the outage is that of a clone instance whose service other instances go on providing.
+    boolean isCoveredByOthers(Outage outage) {
+        var instances = plan.outcomes(InstanceName.base(outage.resource()));
+        return outage.to().isEmpty()
+                && instances.stream()
+                        .anyMatch(it ->
+                                it.healthy()
+                                        && it.change().isEmpty()
+                                        && it.role() != Role.UNPROMOTED)
+                && instances.stream().noneMatch(it -> it.is(ResourceChange.Verb.PROMOTE));
     }
 }

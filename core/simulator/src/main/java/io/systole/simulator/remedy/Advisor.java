@@ -1,5 +1,6 @@
 package io.systole.simulator.remedy;
 
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Role;
@@ -67,8 +68,13 @@ public final class Advisor {
     }
 
     public static Advisor of(Schedule schedule) {
+        return of(schedule, new ConfiguredIds(schedule).clusterNodes().size() != 2);
+    }
+
+    /// @param quorumOutlastsLoss whether the quorum holds when one host is lost, which the CIB of two hosts does not show
+    public static Advisor of(Schedule schedule, boolean quorumOutlastsLoss) {
         var simulator = new RemedySimulator(schedule);
-        return new Advisor(simulator, new RemedyFilter(simulator, simulator));
+        return new Advisor(simulator, new RemedyFilter(simulator, simulator, quorumOutlastsLoss));
     }
 
     public Schedule schedule() {
@@ -79,7 +85,7 @@ public final class Advisor {
     /// the fix must pass the filter both with and without the event.
     public Advisor forWhatIf(Schedule other) {
         var whatIf = new RemedySimulator(other);
-        return new Advisor(whatIf, new RemedyFilter(simulator, whatIf));
+        return new Advisor(whatIf, filter.forWhatIf(whatIf));
     }
 
     /// Returns an advisor for the drain of this host, with all other hosts in service.
@@ -93,10 +99,50 @@ public final class Advisor {
     }
 
     public AdvisedAnswer<Why> advised(Why why) {
+        Optional<Fix> fix = goal(why).flatMap(this::fix);
         return new AdvisedAnswer<>(
                 why,
-                goal(why).flatMap(this::fix),
-                afterMaintenance(why).or(() -> quorumAdvice(why)));
+                fix,
+                afterMaintenance(why)
+                        .or(() -> quorumAdvice(why))
+                        .or(() -> fix.flatMap(this::leftDown)));
+    }
+
+    /// Names the resources that stay down despite the fix, and for which the same step is proposed.
+    private Optional<String> leftDown(Fix fix) {
+        // What else was stopped on request is meant to stay down.
+        boolean isStart =
+                fix.remedies().getFirst().change() instanceof Change.Meta meta
+                        && meta.name().equals("target-role");
+        if (!(fix.goal() instanceof Goal.Runs) || isStart) return Optional.empty();
+        Schedule after = simulator.of(fix.remedies()).schedule();
+        Object step = fix.remedies().getFirst().step();
+        List<String> names =
+                after.explanation().outcomes().stream()
+                        .filter(it -> !it.healthy())
+                        .map(it -> new Goal.Runs(it.name(), /* copies= */ 1))
+                        .distinct()
+                        .filter(it ->
+                                !it.isMet(after.explanation())
+                                        && new RemedyFinder(configured, after, it, Set.of())
+                                                .of(it.causes(after.explanation())).stream()
+                                                        .anyMatch(remedy ->
+                                                                remedy.step().equals(step)))
+                        .map(Goal.Runs::resource)
+                        .toList();
+        return Optional.of(names)
+                .filter(it -> !it.isEmpty())
+                .map(it -> "The same is needed for %s.".formatted(NameList.and(it)));
+    }
+
+    /// Whether a fix, which may be from another advisor, reaches this goal too.
+    public boolean reaches(Fix fix, Goal goal) {
+        return simulator.reaches(goal, fix.remedies());
+    }
+
+    /// Returns one fix that does what both do, if they are the same step and pass the filter together. `own` is from this advisor.
+    public Optional<Fix> join(Fix own, Fix other) {
+        return filter.pass(own.goal(), FixSearch.union(own.remedies(), other.remedies()));
     }
 
     /// Explains why a resource does not run on a node, with a fix. Empty if there is no such resource or node.
@@ -131,11 +177,17 @@ public final class Advisor {
                 .flatMap(goal -> fix(goal, occupied));
     }
 
-    /// Returns the held resources, each with the fix that lets it move.
+    /// Returns the resources that are held, or are unmanaged on a drained host, each with the fix that lets it move.
     public static List<AdvisedAnswer<HeldResource>> stays(Schedule schedule) {
-        if (schedule.heldResources().isEmpty()) return List.of();
+        var stays = new ArrayList<>(schedule.unmanagedOnDrainedNodes());
+        if (!schedule.heldResources().isEmpty())
+            for (HeldResource held : schedule.impact().stays()) {
+                stays.removeIf(it -> it.resource().equals(held.resource()));
+                stays.add(held);
+            }
+        if (stays.isEmpty()) return List.of();
         var advisor = of(schedule);
-        return schedule.impact().stays().stream()
+        return stays.stream()
                 .map(it ->
                         new AdvisedAnswer<>(
                                 it.ofKind(advisor.reasonKey(it)), advisor.fix(it.resource())))

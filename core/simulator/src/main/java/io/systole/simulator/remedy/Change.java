@@ -1,5 +1,6 @@
 package io.systole.simulator.remedy;
 
+import io.systole.cib.document.Element;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Score;
@@ -8,6 +9,7 @@ import io.systole.simulator.Modification;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /// The effect of a [Remedy] on a simulated copy of the cluster, mostly an edit of the CIB. [ChangeApplier] applies it.
 public sealed interface Change {
@@ -17,10 +19,11 @@ public sealed interface Change {
             case WithoutConstraint it -> Optional.of(it.id());
             case OptionalOrder it -> Optional.of(it.id());
             case FiniteScore it -> Optional.of(it.id());
-            case PromotedRole it -> Optional.of(it.id());
+            case ConstraintEdit it -> Optional.of(it.id());
             case Meta _,
                     Parameter _,
-                    Timeout _,
+                    OperationEdit _,
+                    NewConstraint _,
                     AmpleCapacity _,
                     WithoutOption _,
                     ResourceDefault _,
@@ -44,8 +47,11 @@ public sealed interface Change {
     /// Sets a parameter of a resource's agent.
     record Parameter(String resource, String name, String value) implements Change {}
 
+    /// Sets an attribute of an operation.
+    ///
     /// @param id the id of the operation, which is created if there is none
-    record Timeout(String resource, Task task, String id, String timeout) implements Change {}
+    record OperationEdit(String resource, Task task, String id, String name, String value)
+            implements Change {}
 
     /// Removes a cluster option.
     record WithoutOption(String name) implements Change {}
@@ -63,8 +69,10 @@ public sealed interface Change {
     /// Makes an ordering optional.
     record OptionalOrder(String id) implements Change {}
 
-    /// A colocation gets `with-rsc-role=Promoted`.
-    record PromotedRole(String id) implements Change {}
+    /// Sets attributes of a constraint.
+    record ConstraintEdit(String id, SortedMap<String, String> attributes) implements Change {}
+
+    record NewConstraint(Element element) implements Change {}
 
     /// Adds a location constraint, or replaces the one with the same id.
     record Location(String id, String resource, NodeName node, Score score, Role role)

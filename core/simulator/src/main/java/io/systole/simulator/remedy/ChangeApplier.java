@@ -11,6 +11,7 @@ import io.systole.model.Role;
 import io.systole.model.Score;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -33,10 +34,10 @@ final class ChangeApplier {
                             "resources",
                             it -> it.id().equals(resource),
                             it -> withPair(it, "instance_attributes", name, value));
-            case Change.Timeout(var resource, var task, var id, var timeout) -> {
+            case Change.OperationEdit(var resource, var task, var id, var name, var value) -> {
                 var newOp = Element.of("op", "id", id, "name", task.toString(), "interval", "0");
                 UnaryOperator<Element> set =
-                        all -> TreeEdit.childWithId(all, newOp, op -> op.with("timeout", timeout));
+                        all -> TreeEdit.childWithId(all, newOp, op -> op.with(name, value));
                 yield within(
                         root,
                         "resources",
@@ -76,12 +77,14 @@ final class ChangeApplier {
                             "constraints",
                             it -> it.id().equals(id),
                             it -> it.with("kind", "Optional"));
-            case Change.PromotedRole(var id) ->
+            case Change.ConstraintEdit(var id, var attributes) ->
                     within(
                             root,
                             "constraints",
                             it -> it.id().equals(id),
-                            it -> it.with("with-rsc-role", Role.PROMOTED.toString()));
+                            it -> with(it, attributes));
+            case Change.NewConstraint(var element) ->
+                    section(root, "constraints", all -> all.adding(element));
             // The real capacities are unknown, so the simulation assumes that they are enough.
             case Change.AmpleCapacity(var nodes, var names) -> {
                 Element changed = root;
@@ -127,6 +130,12 @@ final class ChangeApplier {
             // These are no edits of the tree. `RemedySimulator` applies them.
             case Change.Events _, Change.Later _, Change.Continuity _ -> root;
         };
+    }
+
+    private static Element with(Element element, Map<String, String> attributes) {
+        Element changed = element;
+        for (var it : attributes.entrySet()) changed = changed.with(it.getKey(), it.getValue());
+        return changed;
     }
 
     /// Adds the constraint of a move. An existing pin has the same id, and is kept. A move that is not live also disables

@@ -2,9 +2,13 @@ package io.systole.simulator.remedy;
 
 import io.systole.model.NameList;
 import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.explain.ResourceChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// The effects of a [Fix] on the resources, as found by simulating it.
 ///
@@ -14,13 +18,15 @@ import java.util.Optional;
 /// @param result       the outcomes of the resources that were asked about
 /// @param besides      the other changes that happen only with the fix
 /// @param interrupted  the resources that are stopped or demoted because of the fix itself
-/// @param later        the resources that are stopped or demoted only when the simulated event that was asked about,
+/// @param atOnce       what else the fix itself starts, moves, promotes or keeps stopped, beyond its purpose
+/// @param later         the resources that are stopped or demoted only when the simulated event that was asked about,
 ///                     such as a drain, occurs
 /// @param untriedHosts the number of hosts whose drain was not simulated, because the cluster is too large
 public record Consequences(
         List<Outcome> result,
         List<Outcome> besides,
         List<Outcome> interrupted,
+        List<Outcome> atOnce,
         List<Outcome> later,
         int untriedHosts) {
     private static final int MOST_CLAUSES = 4;
@@ -35,6 +41,41 @@ public record Consequences(
         if (!restarted.isEmpty()) parts.add("this interrupts " + names(restarted));
         if (!later.isEmpty()) parts.add(names(later) + " would then be interrupted");
         return Optional.of(String.join("; ", parts)).filter(it -> !it.isEmpty());
+    }
+
+    /// Returns all that the operator has not asked for: `this interrupts db; this also migrates web`.
+    public Optional<String> sideEffects() {
+        var byVerb =
+                atOnce.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Consequences::verb, TreeMap::new, Collectors.toList()));
+        var parts = new ArrayList<String>();
+        interruptions().ifPresent(parts::add);
+        if (!byVerb.isEmpty())
+            parts.add(
+                    byVerb.entrySet().stream()
+                            .map(it -> it.getKey() + " " + names(it.getValue()))
+                            .collect(Collectors.joining(", and ", "this also ", "")));
+        return Optional.of(String.join("; ", parts)).filter(it -> !it.isEmpty());
+    }
+
+    /// Returns a copy without the side effects that the reader is told otherwise.
+    public Consequences without(Predicate<Outcome> isKnown) {
+        return new Consequences(
+                result,
+                besides,
+                interrupted.stream().filter(isKnown.negate()).toList(),
+                atOnce.stream().filter(isKnown.negate()).toList(),
+                later,
+                untriedHosts);
+    }
+
+    private static String verb(Outcome it) {
+        if (it.after().isEmpty()) return "prevents the start of";
+        if (it.before().isEmpty() || it.disturbed()) return "starts";
+        if (it.is(ResourceChange.Verb.PROMOTE)) return "promotes";
+        return it.before().equals(it.after()) ? "reloads" : "migrates";
     }
 
     /// Whether the resource stays stopped. A clone instance doesn't count, because other instances keep running.

@@ -17,8 +17,12 @@ import java.util.stream.Collectors;
 /// attribute, a health agent, or DRBD.
 ///
 /// @param original the effects without the remedies
+/// @param isAskedAbout whether this is the state in which the remedies are needed, and not the one before a what-if
 record ConstraintGuard(
-        ConfiguredIds configured, ConstraintEffects original, List<Remedy> remedies) {
+        ConfiguredIds configured,
+        ConstraintEffects original,
+        List<Remedy> remedies,
+        boolean isAskedAbout) {
     boolean rejects(ConstraintEffects simulated) {
         return breaksColocation(simulated)
                 || liftsOtherBan(simulated)
@@ -49,8 +53,7 @@ record ConstraintGuard(
     }
 
     /// Whether the remedies break or remove a colocation. An optional colocation counts only if it was met, a mandatory one
-    /// also if it was idle because a resource did not run. The exception is a colocation with -INFINITY that a remedy
-    /// itself changes: relaxing that is the purpose of the remedy.
+    /// also if it was idle because a resource did not run.
     private boolean breaksColocation(ConstraintEffects simulated) {
         var states = new HashMap<List<Object>, ConstraintEffects.State>();
         for (var it : simulated.colocations()) states.put(key(it), it.after());
@@ -59,10 +62,22 @@ record ConstraintGuard(
                         it.after() == ConstraintEffects.State.MET
                                 || (it.after() == ConstraintEffects.State.IDLE
                                         && it.score().isMandatory()))
-                .filter(it -> !it.score().isMinusInfinity() || !changesConstraint(it.id()))
+                .filter(it -> !mayRelax(it))
                 .anyMatch(it ->
                         states.getOrDefault(key(it), ConstraintEffects.State.BROKEN)
                                 == ConstraintEffects.State.BROKEN);
+    }
+
+    /// Whether it is the remedies' purpose to let these resources share a host. They must not do so before it is needed. A clone
+    /// that runs elsewhere is absent by design, as an NFS mount is from its server.
+    private boolean mayRelax(ConstraintEffects.Colocated it) {
+        boolean isAbsentByDesign =
+                it.after() == ConstraintEffects.State.MET
+                        && configured.resources().isCloned(it.dependent());
+        return it.score().isMinusInfinity()
+                && changesConstraint(it.id())
+                && isAskedAbout
+                && !isAbsentByDesign;
     }
 
     /// Whether the remedies are allowed to make this ban or location disappear. An administrator's constraint may be

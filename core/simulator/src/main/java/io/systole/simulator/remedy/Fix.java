@@ -33,11 +33,15 @@ public sealed interface Fix permits RemedyFilter.Passed {
         return all.getFirst() + (all.size() > 1 ? ", and likewise for the others" : "");
     }
 
-    /// Returns the action, its condition, and what it interrupts. Every output shows at least this much of a fix.
+    /// Returns the action, its condition, and its side effects. Every output shows at least this much of a fix.
     default String text() {
+        return text(consequences());
+    }
+
+    private String text(Consequences named) {
         return action()
                 + (condition().isEmpty() ? "" : ", " + condition())
-                + consequences().interruptions().map("; "::concat).orElse("");
+                + named.sideEffects().map("; "::concat).orElse("");
     }
 
     /// Returns [#text] with the result of the simulation.
@@ -45,7 +49,7 @@ public sealed interface Fix permits RemedyFilter.Passed {
         boolean isAssumed = remedies().stream().anyMatch(Remedy::assumesRepair);
         return "%s (simulated%s: %s)"
                 .formatted(
-                        text(),
+                        text(consequences().without(consequences().besides()::contains)),
                         isAssumed ? ", assuming the repair works" : "",
                         consequences().effect());
     }

@@ -106,7 +106,7 @@ final class FixSearch {
     }
 
     /// Joins two lists of remedies, and keeps only the first remedy for each subject.
-    private static List<Remedy> union(List<Remedy> some, List<Remedy> more) {
+    static List<Remedy> union(List<Remedy> some, List<Remedy> more) {
         var all = new ArrayList<>(some);
         for (Remedy remedy : more)
             if (all.stream().noneMatch(it -> it.subject().equals(remedy.subject())))

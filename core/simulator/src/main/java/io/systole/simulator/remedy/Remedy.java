@@ -3,6 +3,7 @@ package io.systole.simulator.remedy;
 import io.systole.model.Commands;
 import io.systole.model.NameList;
 import java.util.List;
+import java.util.Optional;
 
 /// A change that an operator could make to alter a decision of the scheduler: its description, its commands, and its effect on
 /// the CIB. It becomes a [Fix] once a simulation has confirmed it.
@@ -58,22 +59,42 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
                 || change instanceof Change.CleanUp;
     }
 
-    /// Whether the remedy only puts a host back in service: it ends a standby, or simulates the host's return.
-    boolean returnsHost() {
+    /// Whether the remedy only changes which hosts are in service: it begins or ends a standby, or simulates a host's return.
+    boolean switchesHost() {
         return change instanceof Change.Attribute it
                 ? it.name().equals("standby")
                 : isRepair() && change instanceof Change.Events;
     }
 
+    /// Returns the resource that the remedy is meant to start or move.
+    Optional<String> activated() {
+        return switch (change) {
+            case Change.Meta it when it.name().equals("target-role") -> Optional.of(it.resource());
+            case Change.CleanUp it -> Optional.of(it.resource());
+            case Change.Move it -> Optional.of(it.resource());
+            default -> Optional.empty();
+        };
+    }
+
     /// Returns a key that is equal for remedies that are advised together, as one *step*: the same setting for several resources,
-    /// several orderings made optional, or the capacities of one host.
+    /// the same edit of several constraints, the clean-ups after one repair, or the capacities of one host.
     Object step() {
         return switch (change) {
             case Change.Meta it -> List.of(it.name(), it.value(), harm);
             case Change.OptionalOrder _ -> List.of(Change.OptionalOrder.class, harm);
+            case Change.ConstraintEdit it -> it.attributes();
+            case Change.NewConstraint it ->
+                    List.of(Change.NewConstraint.class, it.element().name());
+            case Change.OperationEdit it -> List.of(it.task(), it.name(), it.value());
+            case Change.CleanUp it -> cleanUpOf(it, /* resources= */ "");
             case Change.Capacity it -> it.node();
             case Change other -> other;
         };
+    }
+
+    /// Returns the action of this clean-up for other resources.
+    private String cleanUpOf(Change.CleanUp own, String resources) {
+        return action.replace("clean up " + own.resource(), "clean up " + resources);
     }
 
     /// Returns a key that tells the remedies of a step apart; a step keeps the first remedy for each key. For a capacity the key
@@ -96,6 +117,14 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
                                             changes.stream()
                                                     .map(it -> ((Change.Meta) it).resource())
                                                     .toList()));
+            case Change.CleanUp own ->
+                    first.cleanUpOf(
+                            own,
+                            NameList.and(
+                                    step.stream()
+                                            .flatMap(it -> it.activated().stream())
+                                            .distinct()
+                                            .toList()));
             case Change.OptionalOrder _ when step.size() > 1 ->
                     "make the orderings %s optional"
                             .formatted(

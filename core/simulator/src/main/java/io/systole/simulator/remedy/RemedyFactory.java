@@ -22,7 +22,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Creates each kind of [Remedy], with its description and its commands. A method returns an empty stream if no command would
@@ -101,15 +103,33 @@ public final class RemedyFactory {
     /// @param id the id of the operation
     public Stream<Remedy> timeout(String resource, Task task, String id, Duration limit) {
         String timeout = limit.toSeconds() + "s";
-        String xml =
-                "<primitive id=\"%s\"><operations><op id=\"%s\" name=\"%s\" interval=\"0\" timeout=\"%s\"/></operations></primitive>"
-                        .formatted(XmlText.escaped(resource), XmlText.escaped(id), task, timeout);
         return of(
                 "raise the timeout to " + timeout,
+                new Change.OperationEdit(resource, task, id, "timeout", timeout));
+    }
+
+    /// @param id the id of the stop operation
+    public Stream<Remedy> blockAfterFailedStop(String resource, String id) {
+        return of(
+                "set on-fail=block for the stop of " + resource,
+                new Change.OperationEdit(resource, Task.STOP, id, "on-fail", "block"));
+    }
+
+    private static Stream<Remedy> of(String action, Change.OperationEdit edit) {
+        String xml =
+                "<primitive id=\"%s\"><operations><op id=\"%s\" name=\"%s\" interval=\"0\" %s=\"%s\"/></operations></primitive>"
+                        .formatted(
+                                XmlText.escaped(edit.resource()),
+                                XmlText.escaped(edit.id()),
+                                edit.task(),
+                                edit.name(),
+                                edit.value());
+        return of(
+                action,
                 Harm.SETTING,
                 Commands.of("cibadmin --modify --allow-create --scope resources --xml-text {0}")
                         .with(xml),
-                new Change.Timeout(resource, task, id, timeout));
+                edit);
     }
 
     public Stream<Remedy> option(String name, String value) {
@@ -150,7 +170,7 @@ public final class RemedyFactory {
                 new Change.Option(name, value));
     }
 
-    static Stream<Remedy> continuity() {
+    public static Stream<Remedy> continuity() {
         return of(
                 "switch to the policy continuity",
                 Harm.POLICY,
@@ -191,14 +211,64 @@ public final class RemedyFactory {
     }
 
     public Stream<Remedy> withPromotedRole(String id) {
+        return edit(id, "with-rsc-role=Promoted", Map.of("with-rsc-role", "Promoted"));
+    }
+
+    /// Lets an ordering wait for the promotion. `then-action` is set too, because it defaults to `first-action`.
+    public Stream<Remedy> afterPromotion(String id) {
+        return edit(
+                id,
+                "first-action=promote",
+                Map.of("first-action", "promote", "then-action", "start"));
+    }
+
+    private Stream<Remedy> edit(String id, String summary, Map<String, String> attributes) {
+        var sorted = new TreeMap<>(attributes);
         return configured.constraint(id).stream()
                 .flatMap(it ->
                         of(
-                                "add with-rsc-role=Promoted to the constraint '%s'".formatted(id),
+                                "add %s to the constraint '%s'".formatted(summary, id),
                                 Harm.SETTING,
                                 Commands.of("cibadmin --modify --xml-text {0}")
-                                        .with(xml(it, " with-rsc-role=\"Promoted\"")),
-                                new Change.PromotedRole(id)));
+                                        .with(xml(it, text(sorted))),
+                                new Change.ConstraintEdit(id, sorted)));
+    }
+
+    public Stream<Remedy> orderAfterPromotion(String resource, String clone) {
+        return create(
+                Element.of("rsc_order", "id", resource + "-after-promoted-" + clone)
+                        .with("first", clone)
+                        .with("first-action", "promote")
+                        .with("then", resource)
+                        .with("then-action", "start"));
+    }
+
+    public Stream<Remedy> colocateWithPromoted(String resource, String clone) {
+        return create(
+                Element.of("rsc_colocation", "id", resource + "-with-promoted-" + clone)
+                        .with("rsc", resource)
+                        .with("with-rsc", clone)
+                        .with("with-rsc-role", "Promoted")
+                        .with("score", "INFINITY"));
+    }
+
+    private Stream<Remedy> create(Element constraint) {
+        if (configured.constraint(constraint.id()).isPresent()) return Stream.empty();
+        return of(
+                "add the constraint '%s'".formatted(constraint.id()),
+                Harm.SETTING,
+                Commands.of("cibadmin --create --scope constraints --xml-text {0}")
+                        .with(
+                                "<%s%s/>"
+                                        .formatted(
+                                                constraint.name(), text(constraint.attributes()))),
+                new Change.NewConstraint(constraint));
+    }
+
+    private static String text(Map<String, String> attributes) {
+        return attributes.entrySet().stream()
+                .map(it -> " %s=\"%s\"".formatted(it.getKey(), XmlText.escaped(it.getValue())))
+                .collect(joining());
     }
 
     /// Gives a constraint a finite score, if its own score is infinite.
@@ -269,7 +339,7 @@ public final class RemedyFactory {
                 .flatMap(id -> of(action, Harm.NONE, commands, new Change.WithoutConstraint(id)));
     }
 
-    Stream<Remedy> move(String resource, NodeName node, boolean isLive) {
+    public Stream<Remedy> move(String resource, NodeName node, boolean isLive) {
         String verb = isLive ? "migrate" : "relocate";
         return movable(resource, node)
                 .flatMap(id ->
@@ -381,6 +451,14 @@ public final class RemedyFactory {
                 Harm.NONE,
                 commands,
                 new Change.CleanUp(resource, configured.hosts()));
+    }
+
+    public Stream<Remedy> drain(NodeName host) {
+        return of(
+                "drain " + host,
+                Harm.NONE,
+                new Commands("systole drain {0}", "", "", "").with(host),
+                new Change.Attribute(host, "standby", "on"));
     }
 
     public Stream<Remedy> undrain(List<NodeName> hosts) {
@@ -517,7 +595,9 @@ public final class RemedyFactory {
 
     /// Proposes to repair the fault that a node attribute reports. The attribute belongs to the program that writes it, so the
     /// remedy has no command that overwrites the attribute.
-    static Stream<Remedy> repairBehind(Reason.Attribute attribute, String value) {
+    ///
+    /// @param purpose a clause that ends the action; may be empty
+    static Stream<Remedy> repairBehind(Reason.Attribute attribute, String value, String purpose) {
         var change = new Change.Attribute(attribute.node(), attribute.name(), value);
         String repair =
                 switch (attribute.writer()) {
@@ -530,7 +610,10 @@ public final class RemedyFactory {
                 };
         return repair.isEmpty()
                 ? Stream.empty()
-                : manual(repair.formatted(attribute.node(), attribute.name()), Harm.NONE, change);
+                : manual(
+                        repair.formatted(attribute.node(), attribute.name()) + purpose,
+                        Harm.NONE,
+                        change);
     }
 
     static Stream<Remedy> waitUntil(Optional<Instant> time) {

@@ -1,6 +1,7 @@
 package io.systole.simulator.remedy;
 
 import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.explain.Outcome;
 import java.util.List;
@@ -41,12 +42,20 @@ final class RemedyFilter {
 
     private final RemedySimulator present;
     private final RemedySimulator whatIf;
+    private final boolean quorumOutlastsLoss;
 
     /// @param present the cluster to which the advice is applied
     /// @param whatIf  the cluster that the query is about, such as one with a host lost; often the same as `present`
-    RemedyFilter(RemedySimulator present, RemedySimulator whatIf) {
+    /// @param quorumOutlastsLoss whether the quorum is known to hold when one host is lost
+    RemedyFilter(RemedySimulator present, RemedySimulator whatIf, boolean quorumOutlastsLoss) {
         this.present = present;
         this.whatIf = whatIf;
+        this.quorumOutlastsLoss = quorumOutlastsLoss;
+    }
+
+    /// Returns the filter for a what-if that follows this filter's.
+    RemedyFilter forWhatIf(RemedySimulator other) {
+        return new RemedyFilter(whatIf, other, quorumOutlastsLoss);
     }
 
     /// Returns the step as a fix if it reaches the goal, breaks no constraint, fences no host, and makes no later drain
@@ -56,10 +65,11 @@ final class RemedyFilter {
         for (RemedySimulator cluster : List.of(whatIf, present))
             if (breaksConstraint(cluster, step) || fences(cluster, step)) return Optional.empty();
         var result = goal.outcomes(whatIf.of(step).schedule().explanation());
-        // A step that only returns hosts to service or cleans up fence devices is taken as
+        if (endsRecovery(step) || onlyStallsDrain(goal, step, result)) return Optional.empty();
+        // A step that only drains or returns hosts, or cleans up fence devices is taken as
         // harmless for drains. For any other step the drains are simulated.
         boolean mayWorsenDrains =
-                !step.stream().allMatch(it -> it.returnsHost() || cleansFenceDevice(it));
+                !step.stream().allMatch(it -> it.switchesHost() || cleansFenceDevice(it));
         // With `mayHold`, a step that sets `on-drain=stay` may block a drain that would otherwise
         // leave the resource down.
         if (mayWorsenDrains
@@ -78,6 +88,30 @@ final class RemedyFilter {
                                 mayWorsenDrains ? present.drains().untriedHosts() : 0)));
     }
 
+    /// Whether the step makes recovery depend on a quorum that ends with the loss of a host.
+    private boolean endsRecovery(List<Remedy> step) {
+        return !quorumOutlastsLoss
+                && ignoresQuorum(present.original())
+                && !ignoresQuorum(present.of(step).schedule());
+    }
+
+    private static boolean ignoresQuorum(Schedule plan) {
+        return !new ConfiguredIds(plan).resetsWithoutQuorum()
+                && plan.explanation()
+                        .observation()
+                        .option("no-quorum-policy")
+                        .filter("ignore"::equalsIgnoreCase)
+                        .isPresent();
+    }
+
+    /// Whether a resource is spared only because it no longer leaves its drained host.
+    private boolean onlyStallsDrain(Goal goal, List<Remedy> step, List<Outcome> result) {
+        Explanation plan = whatIf.of(step).schedule().explanation();
+        return goal.avoidsInterruption()
+                && !step.getFirst().holds()
+                && result.stream().anyMatch(it -> it.after().stream().anyMatch(plan::isDrained));
+    }
+
     private boolean cleansFenceDevice(Remedy remedy) {
         return remedy.change() instanceof Change.CleanUp it
                 && present.original().input().cib().resources().isFenceDevice(it.resource());
@@ -89,8 +123,12 @@ final class RemedyFilter {
                 || step.stream().map(Remedy::commands).distinct().count() == 1;
     }
 
-    private static boolean breaksConstraint(RemedySimulator cluster, List<Remedy> step) {
-        return new ConstraintGuard(new ConfiguredIds(cluster.original()), cluster.effects(), step)
+    private boolean breaksConstraint(RemedySimulator cluster, List<Remedy> step) {
+        return new ConstraintGuard(
+                        new ConfiguredIds(cluster.original()),
+                        cluster.effects(),
+                        step,
+                        /* isAskedAbout= */ cluster == whatIf)
                 .rejects(cluster.of(step).schedule().explanation().constraintEffects());
     }
 
@@ -134,6 +172,28 @@ final class RemedyFilter {
                                         && !interruptedInWhatIf.contains(it))
                         .toList();
         return new Consequences(
-                result, otherChanges, interrupted, interruptedInWhatIf, untriedHosts);
+                result,
+                otherChanges,
+                interrupted,
+                atOnce(step, result, interrupted),
+                interruptedInWhatIf,
+                untriedHosts);
+    }
+
+    /// Returns the changes of the present cluster that interrupt nothing, and that the step does not obviously ask for.
+    private List<Outcome> atOnce(
+            List<Remedy> step, List<Outcome> result, List<Outcome> interrupted) {
+        if (step.stream().allMatch(Remedy::switchesHost)) return List.of();
+        Explanation plan = present.of(step).schedule().explanation();
+        var intended =
+                step.stream()
+                        .flatMap(it -> it.activated().stream())
+                        .flatMap(it -> plan.outcomes(it).stream())
+                        .map(Outcome::name)
+                        .toList();
+        return present.changes(step).stream()
+                .filter(it -> !interrupted.contains(it) && !intended.contains(it.name()))
+                .filter(it -> present != whatIf || !result.contains(it))
+                .toList();
     }
 }

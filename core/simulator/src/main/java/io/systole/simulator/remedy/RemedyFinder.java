@@ -252,12 +252,18 @@ final class RemedyFinder {
                     when(
                             it.request().kind() != RequestedLocation.Kind.MOVE,
                             remedies.unpin(it.resource(), it.request()));
-            case Reason.Rule it -> RemedyFactory.waitUntil(it.until());
-            case Reason.Attribute it ->
-                    it.otherValues().stream()
-                            .filter(_ -> cause.because().isEmpty())
-                            .limit(MOST_VALUES)
-                            .flatMap(value -> RemedyFactory.repairBehind(it, value));
+            case Reason.Rule it ->
+                    Stream.concat(
+                            RemedyFactory.waitUntil(it.until()),
+                            when(
+                                    it.applies(),
+                                    cause.because().stream()
+                                            .flatMap(tested ->
+                                                    repairBehind(
+                                                            tested,
+                                                            ", so that the rule of '%s' no longer applies"
+                                                                    .formatted(it.constraint())))));
+            case Reason.Attribute _ -> repairBehind(cause, /* purpose= */ "");
             // These reasons have no remedy of their own.
             case Reason.NoNodeForIt _,
                     Reason.CapacityWritten _,
@@ -279,6 +285,11 @@ final class RemedyFinder {
                     Reason.WaitsForOperation _,
                     Reason.WaitsForFencing _,
                     Reason.WaitsForService _,
+                    Reason.WaitsForBoots _,
+                    Reason.WaitsForHosts _,
+                    Reason.WaitsForStorage _,
+                    Reason.ClusterShutDown _,
+                    Reason.AllOnStandby _,
                     Reason.ShallRun _,
                     Reason.Starting _,
                     Reason.Removed _,
@@ -306,6 +317,14 @@ final class RemedyFinder {
                     Reason.DrbdFence _ ->
                     Stream.empty();
         };
+    }
+
+    private static Stream<Remedy> repairBehind(Cause cause, String purpose) {
+        return cause.reason() instanceof Reason.Attribute it && cause.because().isEmpty()
+                ? it.otherValues().stream()
+                        .limit(MOST_VALUES)
+                        .flatMap(value -> RemedyFactory.repairBehind(it, value, purpose))
+                : Stream.empty();
     }
 
     static Stream<Remedy> when(boolean applies, Stream<Remedy> remedies) {

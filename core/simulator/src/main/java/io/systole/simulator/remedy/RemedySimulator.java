@@ -127,8 +127,16 @@ final class RemedySimulator {
                                 || (!it.healthy() && startedOriginally.contains(it.name())))
                 .filter(it ->
                         !attempt.schedule().input().cib().resources().isFenceDevice(it.name()))
-                .filter(it -> !withoutRemedies.contains(comparableParts(it)))
+                .filter(it ->
+                        !withoutRemedies.contains(comparableParts(it))
+                                && !endsWithDrain(it, attempt))
                 .toList();
+    }
+
+    /// Whether a clone instance stops only because nothing needs it on its drained host any more.
+    private static boolean endsWithDrain(Outcome it, Attempt attempt) {
+        return !it.resource().equals(it.name())
+                && it.before().stream().anyMatch(attempt.schedule().explanation()::isDrained);
     }
 
     private static List<Object> comparableParts(Outcome it) {

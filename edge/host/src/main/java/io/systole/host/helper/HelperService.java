@@ -2,6 +2,7 @@ package io.systole.host.helper;
 
 import static java.util.stream.Collectors.joining;
 
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.definition.DomainHosts;
 import io.systole.control.migration.Hypervisor;
 import io.systole.control.migration.PrecheckFormat;
@@ -150,7 +151,8 @@ public final class HelperService implements RootHelper {
         }
     }
 
-    private List<String> answer(HelperRequest request, ConfiguredVms cluster) throws IOException {
+    private List<String> answer(HelperRequest request, ConfiguredVms cluster)
+            throws IOException, ToolException {
         return switch (request) {
             case Check it -> check(it, cluster);
             case Guests it -> inspector.inspect(cluster.find(it.vms()));
@@ -187,11 +189,23 @@ public final class HelperService implements RootHelper {
                 vm.driver().abort(vm.resource(), vm.domain());
                 yield List.of();
             }
+            case HelperRequest.PowerOff _ -> {
+                powerOff();
+                yield List.of();
+            }
             case RemoveLeftover it -> {
                 drivers.removeLeftover(it.id(), it.name());
                 yield List.of();
             }
         };
+    }
+
+    private void powerOff() throws IOException, ToolException {
+        var tools = new PacemakerTools(programs);
+        if (ClusterShutdown.in(tools.document(), Instant.now())
+                .filter(it -> it.isInForce() && it.powersOff())
+                .isEmpty()) throw new IOException("no shutdown with --poweroff is in force");
+        tools.powerOff();
     }
 
     /// Finds a VM's driver and domain. It fails without the VM's definition, because the domain name would then be a guess.

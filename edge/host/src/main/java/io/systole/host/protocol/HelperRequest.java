@@ -163,6 +163,14 @@ public sealed interface HelperRequest {
         }
     }
 
+    /// Powers this host off, if the CIB shows that `systole shutdown --poweroff` is in force.
+    record PowerOff() implements HelperRequest {
+        @Override
+        public String format() {
+            return "poweroff";
+        }
+    }
+
     /// @throws IOException if the line is no request
     static HelperRequest parse(String line) throws IOException {
         var words = new ArrayDeque<>(List.of(line.strip().split(" +")));
@@ -194,6 +202,7 @@ public sealed interface HelperRequest {
                 case "pause" ->
                         new AllowPause(
                                 words.remove(), Duration.ofMillis(number(String.join(" ", words))));
+                case "poweroff" -> new PowerOff();
                 case "abort" -> new Abort(words.remove());
                 case "destroy" -> new RemoveLeftover(number(words.remove()), words.remove());
                 default ->

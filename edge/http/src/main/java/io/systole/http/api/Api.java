@@ -45,6 +45,7 @@ public final class Api {
                         .routes());
         routes.add(OutputRoutes.of(feed, operated, executor));
         routes.addAll(new DrainRoutes(feed, submitter).routes());
+        routes.addAll(new ShutdownRoutes(submitter).routes());
         routes.addAll(BalanceRoutes.of(feed, submitter, executor));
         routes.addAll(new MaintenanceRoutes(feed, submitter, operated).routes());
         routes.addAll(new ResourceRoutes(cluster, feed, submitter, executor).routes());

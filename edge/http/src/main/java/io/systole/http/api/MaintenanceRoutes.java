@@ -37,7 +37,11 @@ record MaintenanceRoutes(
     /// The options that are stored with a plan accepted through the API: no reboots, no work command, and no `systole`
     /// command that drives the run.
     private static final RunOptions NO_OPTIONS =
-            new RunOptions(/* reboots= */ false, /* hasWork= */ false, /* hasCommand= */ false);
+            new RunOptions(
+                    /* reboots= */ false,
+                    /* hasWork= */ false,
+                    /* hasCommand= */ false,
+                    /* asksIfReady= */ false);
 
     /// The body of `POST /v1/maintenance`.
     ///

@@ -147,6 +147,10 @@ final class RequestSubmitter {
         check(cluster.danger(cluster.document()).map(it -> it.refusal() + "."));
     }
 
+    void markHosts(ApiRequest call, String mark) {
+        check(operated.apply(call.user()).cluster().markHosts(mark));
+    }
+
     void dismissFailedChecks(ApiRequest call, String resource) {
         check(operated.apply(call.user()).dismissFailedChecks(resource));
     }
@@ -172,7 +176,7 @@ final class RequestSubmitter {
         if (request.ready(feed.latest().view()) instanceof Progress.UnderWay(var obstacle))
             throw refusal(obstacle);
         // A request has an objection if there is nothing to change, as for a drained host.
-        Optional<String> objection = request.objection(now.document(), isForced);
+        Optional<String> objection = request.advisedObjection(now, isForced);
         boolean isBlocked = request.progress(feed.latest().view()) instanceof Progress.Blocked;
         if (isBlocked) check(objection);
         return objection.isPresent();

@@ -6,6 +6,7 @@ import io.systole.control.plan.RunPlan;
 import io.systole.control.plan.WhatIf;
 import io.systole.control.request.AvoidResource;
 import io.systole.control.request.CancelMigration;
+import io.systole.control.request.CancelShutdown;
 import io.systole.control.request.Depend;
 import io.systole.control.request.DrainHosts;
 import io.systole.control.request.ManageResource;
@@ -63,7 +64,9 @@ public record WhatIfRequest(
         List<CheckChange> check,
         Optional<String> rollback,
         List<String> maintain,
-        boolean resume) {
+        boolean resume,
+        Optional<ShutdownRoutes.NewShutdown> shutdown,
+        boolean cancelShutdown) {
 
     public record DependencyChange(String vm, String on, boolean startOnly, boolean remove) {}
 
@@ -135,6 +138,8 @@ public record WhatIfRequest(
             requests.add(
                     ServiceCheckRoutes.request(
                             422, now, it.vm(), it.spec(), /* seconds= */ Optional.empty()));
+        shutdown.ifPresent(it -> requests.add(it.request()));
+        if (cancelShutdown) requests.add(new CancelShutdown());
         return new WhatIf(
                 List.copyOf(requests),
                 NameValidator.hosts(document, lose),

@@ -225,6 +225,11 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     @Override
+    public ClusterReply markHosts(String mark) {
+        return server.post("/v1/shutdown/marks/" + escaped(mark), "");
+    }
+
+    @Override
     public ClusterReply cleanUp(String resource) {
         return cleanUp(resource, Optional.empty(), false);
     }

@@ -3,6 +3,7 @@ package io.systole.pacemaker.live;
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
 import io.systole.cib.secret.Secrets;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.Cluster;
 import io.systole.control.ClusterReply;
 import io.systole.control.DaemonReportsCache;
@@ -19,6 +20,7 @@ import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
+import io.systole.control.workflow.ShutdownSteps;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.CorosyncVotes;
 import io.systole.pacemaker.tools.PacemakerTools;
@@ -339,6 +341,30 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     @Override
     public ClusterReply reboot(NodeName host) {
         return reply(() -> tools.reboot(host.value()));
+    }
+
+    @Override
+    public ClusterReply markHosts(String mark) {
+        List<NodeName> online = ShutdownSteps.markedHosts(document());
+        Optional<NodeName> stock =
+                CibValues.dc(document())
+                        .filter(it ->
+                                online.contains(it) && !prechecks().schedulers().contains(it));
+        if (stock.isPresent())
+            return new ClusterReply.Refused(
+                    "Pacemaker's own scheduler runs on the DC %s, and would ignore the shutdown. Use `pcs cluster stop --all`, or first `systole scheduler use systole` on each host"
+                            .formatted(stock.get()));
+        ClusterReply reply =
+                reply(() -> {
+                    for (NodeName host : online) tools.setAttribute(host, mark, "1");
+                });
+        if (!reply.isAccepted()) return reply;
+        // The attributes reach the CIB late if their writer has just been lost.
+        latest.await(it -> !ClusterShutdown.marked(it, mark).isEmpty(), SLOW_HOST_TIMEOUT);
+        return ClusterShutdown.marked(document(), mark).isEmpty()
+                ? new ClusterReply.Refused(
+                        "Pacemaker does not write node attributes. Check its log")
+                : reply;
     }
 
     @Override

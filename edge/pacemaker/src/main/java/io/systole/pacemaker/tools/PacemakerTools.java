@@ -188,6 +188,10 @@ public final class PacemakerTools {
         run(command.toArray(String[]::new));
     }
 
+    public void setAttribute(NodeName host, String name, String value) throws ToolException {
+        update(value, "--name", name, "--node", host.value());
+    }
+
     public void deleteAttribute(String name) throws ToolException {
         run("attrd_updater", "--name", name, "--delete");
     }
@@ -228,6 +232,15 @@ public final class PacemakerTools {
         var command = new ArrayList<>(List.of("systemctl", "reboot"));
         if (!host.equals(thisNode()))
             command.addAll(0, List.of("ssh", "-o", "BatchMode=yes", "--", host));
+        runSystemctl(command);
+    }
+
+    /// Begins the orderly shutdown of this host.
+    public void powerOff() throws ToolException {
+        runSystemctl(List.of("systemctl", "poweroff", "--no-block"));
+    }
+
+    private void runSystemctl(List<String> command) throws ToolException {
         Result result = programs.run(LIMIT, command);
         if (result.exitCode() != OK)
             throw new ToolException(

@@ -1,0 +1,95 @@
+package io.systole.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.command.Failure;
+import io.systole.control.edit.CibValues;
+import io.systole.control.edit.Drain;
+import io.systole.model.NodeName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Storage that is behind. The double of DRBD has the scores that `DrbdOnMachinesIT` finds with the real one.
+class ReplicatedStorageTest extends TextbookCommands {
+    private static final NodeName N1 = new NodeName("n1");
+    private static final NodeName N2 = new NodeName("n2");
+
+    private Instant resync() throws IOException {
+        startReported("drbd-still-syncing");
+        cluster.storage().resync("r0", N1, Duration.ofMinutes(10));
+        return cluster.now().plus(Duration.ofMinutes(10));
+    }
+
+    @Test
+    void aRunWaitsForTheResyncAndThenGoesOn() throws IOException {
+        Instant end = resync();
+        var early = new AtomicBoolean();
+        cluster.watch(it ->
+                early.compareAndSet(false, Drain.isOn(it, N2) && cluster.now().isBefore(end)));
+        expect(
+                "maintenance run n2 --work true --yes",
+                0,
+                "n2 has the only current data of r0",
+                "The maintenance run is complete.");
+        assertFalse(early.get());
+        assertNothingStopped();
+    }
+
+    @Test
+    void aStandbyByAnotherToolTakesEffectAfterTheResync() throws IOException {
+        resync();
+        change(it -> CibValues.withAttribute(it, N2, "standby", "on"));
+        type("status");
+        assertReported("At risk: n2 has the only current data");
+        assertNotReported("may be shut down");
+        assertTrue(cluster.running().runs("r0", N2));
+        pass(700);
+        assertEquals(List.of(N1), cluster.running().hosts("r0"));
+        assertNothingStopped();
+    }
+
+    @Test
+    void theShutdownOfAHostIsNotHeldUp() throws IOException {
+        resync();
+        cluster.membership().shutDown(N2);
+        pass(200);
+        assertFalse(cluster.host(N2).isUp());
+    }
+
+    @Test
+    void noHostIsDrainedBeforeItsCommandSucceeds(@TempDir Path folder) throws IOException {
+        String ready =
+                " --work true --yes --timeout 5m --ready test${IFS}-e${IFS}" + folder + "/{}";
+        Files.createFile(folder.resolve("kvm1"));
+        expect(
+                "maintenance run kvm1 kvm3" + ready,
+                Failure.TIMEOUT,
+                "web has arrived",
+                "The drain of kvm3 waits until the command of --ready succeeds");
+        // Any command that waits takes the steps that are due.
+        type("start web");
+        assertFalse(Drain.isOn(cluster.document(), KVM3));
+        Files.createFile(folder.resolve("kvm3"));
+        expect("maintenance resume" + ready, 0, "The maintenance run is complete.");
+    }
+
+    @Test
+    void aMisspelledCommandChangesNothing() {
+        Element before = cluster.document();
+        expect(
+                "maintenance run kvm1 --work true --yes --ready no-such-program",
+                1,
+                "can't find or run");
+        assertTrue(CibValues.hasSameConfiguration(before, cluster.document()));
+    }
+}

@@ -1,0 +1,94 @@
+package io.systole.scheduler.hold;
+
+import io.systole.model.Behavior;
+import io.systole.model.NodeName;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.replanning.RunningResources;
+import io.systole.scheduler.situation.ReplicationFinder;
+import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.storage.Replication;
+import io.systole.scheduler.storage.StorageOutage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds the standing holds and bans for storage that does not answer, and for the last current copy of replicated storage. None
+/// of them holds up the shutdown of a host.
+record StorageHolds(Situation situation, RunningResources running, Needs needs) {
+    List<Hold> holds() {
+        var holds = new ArrayList<Hold>();
+        for (StorageOutage outage : situation.storageOutages())
+            affectedBy(outage)
+                    .filter(this::mayStay)
+                    .forEach(it ->
+                            holds.add(running.hold(it, new HoldReason.AwaitsStorage(outage))));
+        if (situation.inventory().policy().has(Behavior.KEEP_LAST_COPY)) {
+            var drained =
+                    situation.inventory().nodes().stream()
+                            .filter(it -> situation.of(it).isDrained())
+                            .map(Node::name)
+                            .toList();
+            for (Replication it : ReplicationFinder.find(situation))
+                if (it.dependsOn(drained)) holds.addAll(ofLastCopy(it));
+        }
+        return holds;
+    }
+
+    /// Keeps the users that are down from starting. The start would time out, and so might the stop after it, which fences the host.
+    List<Holds.Ban> bans() {
+        var bans = new ArrayList<Holds.Ban>();
+        for (StorageOutage outage : situation.storageOutages())
+            for (Primitive user :
+                    affectedBy(outage).filter(it -> it.isUnique() && isDown(it)).toList())
+                for (Node node : situation.inventory().nodes())
+                    bans.add(new Holds.Ban(user, node, new BanReason.AwaitsStorage(outage)));
+        return bans;
+    }
+
+    private boolean isDown(Primitive resource) {
+        var activity = situation.of(resource);
+        return activity.requiredNode().isEmpty()
+                && activity.active().stream().noneMatch(it -> situation.of(it).online());
+    }
+
+    /// The users stay, too. Elsewhere they would depend on the link to this host.
+    private List<Hold> ofLastCopy(Replication replication) {
+        var holds = new ArrayList<Hold>();
+        for (NodeName host : replication.current()) {
+            var there =
+                    situation
+                            .runningOn(situation.inventory().node(host.value()).orElseThrow())
+                            .stream()
+                            .filter(this::mayStay)
+                            .toList();
+            for (Primitive copy : there) {
+                if (!copy.baseId().equals(replication.resource())) continue;
+                Set<String> users = needs.usersOf(copy, situation.inventory());
+                for (Primitive it : there)
+                    if (it == copy || users.contains(it.baseId()))
+                        holds.add(running.hold(it, new HoldReason.LastCopy(replication)));
+            }
+        }
+        return holds;
+    }
+
+    private Stream<Primitive> affectedBy(StorageOutage outage) {
+        return situation.inventory().topLevel().stream()
+                .flatMap(it -> it.primitives().stream())
+                .filter(outage::affects);
+    }
+
+    private boolean mayStay(Primitive resource) {
+        return running.canBeHeld(resource)
+                && !running.mustStop(resource)
+                && !running.settlesMigration(resource)
+                && !situation.of(running.node(resource)).shuttingDown();
+    }
+}

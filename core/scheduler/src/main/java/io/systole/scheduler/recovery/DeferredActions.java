@@ -1,0 +1,72 @@
+package io.systole.scheduler.recovery;
+
+import io.systole.model.Task;
+import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.PlanPaths;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.service.BootWait;
+import io.systole.scheduler.service.ServiceWait;
+import io.systole.scheduler.situation.Situation;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// The actions of a plan that the controller gets only in a later transition, because it decides nothing else while one lasts. They
+/// wait for the service of a VM ([AwaitedServices]), for their turn to boot ([BootQueue]), or for the hosts that are still booting
+/// after `systole shutdown`.
+public final class DeferredActions {
+    private final AwaitedServices services;
+    private final Map<PlannedAction, BootWait> queued;
+    private final Set<PlannedAction> all = new LinkedHashSet<>();
+
+    public DeferredActions(ActionPlan plan, Situation situation) {
+        services = new AwaitedServices(plan, situation);
+        all.addAll(services.actions());
+        situation
+                .hostWait()
+                .ifPresent(wait -> {
+                    // Pacemaker would fence a host that it has not seen yet, and put its VMs on the
+                    // others.
+                    var paths = new PlanPaths(plan);
+                    all.addAll(
+                            paths.withSuccessors(
+                                    paths.chosen(it ->
+                                            it.is(Task.START)
+                                                    || (it.isFencing()
+                                                            && wait.hosts()
+                                                                    .contains(
+                                                                            it.node()
+                                                                                    .orElseThrow()
+                                                                                    .name())))));
+                    situation.changes().at(wait.until());
+                });
+        queued = BootQueue.of(plan, situation, all);
+        all.addAll(queued.keySet());
+    }
+
+    public Set<PlannedAction> actions() {
+        return Collections.unmodifiableSet(all);
+    }
+
+    /// Whether the action waits for a VM that is booting, so that no transition can bring it closer.
+    public boolean awaitsBoot(PlannedAction action) {
+        return services.awaitsRunningVm(action) || queued.containsKey(action);
+    }
+
+    /// Returns the waits, by the id of each resource whose start or migration waits for a VM that is booting now.
+    public Map<String, ServiceWait> serviceWaits() {
+        return services.waits();
+    }
+
+    /// Returns the waits, by the id of each resource whose start waits because of `start-limit`.
+    public Map<String, BootWait> bootWaits() {
+        var waits = new LinkedHashMap<String, BootWait>();
+        queued.forEach((action, wait) ->
+                action.primitive()
+                        .filter(_ -> action.is(Task.START))
+                        .ifPresent(it -> waits.put(it.baseId(), wait)));
+        return waits;
+    }
+}

@@ -1,0 +1,87 @@
+package io.systole.simulated;
+
+import io.systole.cib.xml.CibReader;
+import io.systole.control.edit.DependencyGraph;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Injects the faults of storage into the simulated cluster: a mount that hangs, and a copy of DRBD that is behind.
+public final class SimulatedStorage {
+    /// The score that LINBIT's agent gives to current data.
+    static final String CURRENT = "10000";
+
+    /// @param users the resources whose agents hang with the storage
+    private record Outage(
+            String storage, List<String> users, List<NodeName> hosts, Instant until) {}
+
+    private final SimulatedCluster cluster;
+    private final SimulatedTime time;
+    private final List<Outage> outages = new ArrayList<>();
+
+    SimulatedStorage(SimulatedCluster cluster, SimulatedTime time) {
+        this.cluster = cluster;
+        this.time = time;
+    }
+
+    /// Makes all operations of the storage and of its users wait on these hosts, as on a hard NFS mount that has the definitions, too.
+    public void hang(String storage, List<NodeName> hosts, Duration length) {
+        var users = frozenWith(storage);
+        var outage = new Outage(storage, users, hosts, time.now().plus(length));
+        outages.add(outage);
+        time.after(length, () -> outages.remove(outage));
+        for (NodeName host : hosts)
+            users.forEach(
+                    it -> cluster.host(host).reportSoon(it, /* exitCode= */ Optional.empty()));
+    }
+
+    /// Returns the storage, and the resources that are directly tied to it.
+    public List<String> frozenWith(String storage) {
+        var graph = new DependencyGraph(CibReader.fromTree(cluster.document()));
+        return cluster.resources().all().stream()
+                .filter(it ->
+                        it.equals(storage)
+                                || (graph.localNeeds(it).contains(storage)
+                                        && graph.path(it, storage, DependencyGraph.Effect.MAY_STOP)
+                                                .filter(path -> path.size() == 1)
+                                                .isPresent()))
+                .toList();
+    }
+
+    /// Whether any storage hangs.
+    public boolean isAway() {
+        return !outages.isEmpty();
+    }
+
+    /// Returns how long a call that begins now has to wait. Where nothing is mounted, only the start of the storage does.
+    public Duration delay(AgentCall call, NodeName host) {
+        return outages.stream()
+                .filter(it -> it.hosts().contains(host) && it.users().contains(call.resource()))
+                .filter(it ->
+                        cluster.running().isThere(it.storage(), host)
+                                || (call.is(Task.START) && call.resource().equals(it.storage())))
+                .map(it -> Duration.between(time.now(), it.until()))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    /// Sets the promotion scores that LINBIT's agent has while the copy on this host is resynchronized, and afterwards.
+    public void resync(String resource, NodeName target, Duration length) {
+        String score = AgentAttributes.SCORE + resource;
+        for (SimulatedHost host : cluster.hosts())
+            if (cluster.running().runs(resource, host.name()) && !host.name().equals(target))
+                cluster.report(host.name(), score, CURRENT);
+        cluster.report(target, score, "10");
+        time.after(
+                length,
+                () -> {
+                    if (cluster.running().runs(resource, target))
+                        cluster.report(target, score, CURRENT);
+                });
+    }
+}
