@@ -18,6 +18,7 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.StorageOutageFinder;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
@@ -50,8 +51,13 @@ final class DocumentFacts {
     }
 
     static DocumentFacts of(Cib cib, Instant now) {
+        Situation plain = InterpretedStatus.read(Inventory.expand(cib, now, Policy.CONTINUITY));
+        var outages = StorageOutageFinder.find(plain);
         return new DocumentFacts(
-                InterpretedStatus.read(Inventory.expand(cib, now, Policy.CONTINUITY)));
+                outages.isEmpty()
+                        ? plain
+                        : InterpretedStatus.read(
+                                Inventory.expand(cib, now, Policy.CONTINUITY), outages));
     }
 
     private static boolean restarts(Difference difference) {

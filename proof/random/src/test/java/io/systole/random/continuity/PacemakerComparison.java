@@ -220,6 +220,7 @@ record PacemakerComparison(
         return activity.managed()
                 && !activity.blocked()
                 && !activity.isLocationUncertain()
+                && facts.situation().storageOutage(resource).isEmpty()
                 && !judge.awaitsDependant(resource)
                 && activity.active().stream()
                         .noneMatch(it ->

@@ -38,8 +38,7 @@ final class CrashJudge {
     void before(Event event) {
         if (event.kind() == Event.Kind.WAIT || event.kind() == Event.Kind.SETTLE) return;
         unnoticed = Optional.empty();
-        if (event.kind() == Event.Kind.REPORT_FACTS)
-            reportDelay = Optional.of(Duration.ofMillis(Long.parseLong(event.text(0))));
+        if (event.kind() == Event.Kind.REPORT_FACTS) reportDelay = Optional.of(event.duration(0));
         if (event.kind() == Event.Kind.CRASH && isPromised(event.text(0)))
             unnoticed =
                     reportDelay.map(
@@ -48,6 +47,7 @@ final class CrashJudge {
 
     private boolean isPromised(String vm) {
         return cluster.isIdle()
+                && !cluster.storage().isAway()
                 && layout.machines().contains(vm)
                 && cluster.running().hosts(vm).size() == 1
                 && cluster.host(cluster.running().hosts(vm).getFirst()).watches(vm)

@@ -43,6 +43,9 @@ final class DelayJudge {
     private final Map<String, List<Instant>> starts = new HashMap<>();
     private final Map<String, Instant> deathsInMigration = new HashMap<>();
 
+    /// When storage was last seen to hang. No recovery is possible then, and each agent is slow.
+    private Instant lastHang = Instant.EPOCH;
+
     /// The drained hosts that were up at the last look.
     private List<NodeName> drained = List.of();
 
@@ -91,6 +94,10 @@ final class DelayJudge {
 
     /// To be called before time passes in which nothing changes.
     void passes(Duration time) {
+        if (cluster.storage().isAway()) {
+            lastHang = cluster.now();
+            reset();
+        }
         followDrainedHosts();
         var migrations = new ArrayList<AgentCall>();
         boolean isOnlyMigrating = true;
@@ -106,7 +113,7 @@ final class DelayJudge {
             if (isNoticeablyDown(vm)
                     && !awaitsStrandedPartner(vm)
                     && !awaitsService(vm)
-                    && migrations.stream().noneMatch(it -> mayNeed(vm, it)))
+                    && migrations.stream().noneMatch(it -> mayNeed(vm, it) || isAheadInQueue(it)))
                 delays.merge(vm, time, Duration::plus);
     }
 
@@ -134,6 +141,7 @@ final class DelayJudge {
         AgentCall call = running.call();
         Duration length = Duration.between(running.began(), running.due());
         if (call.hasScript()
+                && running.began().isAfter(lastHang)
                 && !call.is(Task.MIGRATE_TO)
                 && !call.is(Task.STOP)
                 && length.compareTo(LONGEST_WITH_SCRIPT) > 0)
@@ -154,6 +162,14 @@ final class DelayJudge {
         return cluster.running().hosts(vm).isEmpty()
                 && layout.monitored().contains(vm)
                 && !health.unwatched.contains(vm);
+    }
+
+    /// With `start-limit`, a VM waits for the turn of another that may need the migration.
+    private boolean isAheadInQueue(AgentCall migration) {
+        return health.hasStartLimit
+                && layout.singles().stream()
+                        .anyMatch(it ->
+                                cluster.running().hosts(it).isEmpty() && mayNeed(it, migration));
     }
 
     /// An idle cluster waits as long for the service of a dependency.

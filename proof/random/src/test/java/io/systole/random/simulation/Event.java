@@ -1,6 +1,7 @@
 package io.systole.random.simulation;
 
 import io.systole.model.NodeName;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -80,6 +81,19 @@ record Event(Kind kind, List<String> arguments) {
         /// `HOST`
         KILL_CONTROLLER,
         BOOT_ALL,
+        /// `HOST`
+        BOOT,
+        /// `RESOURCE MILLISECONDS [HOST]`: it and its users get no answer for so long, on that host or on all.
+        HANG_STORAGE,
+        /// `RESOURCE HOST MILLISECONDS`: the copy of DRBD there is behind for so long.
+        RESYNC,
+        /// `systole shutdown`
+        SHUT_DOWN_CLUSTER,
+        CANCEL_SHUTDOWN,
+        /// Time passes as for [#RECOVER]. Then what the last shutdown has stopped must run.
+        EXPECT_RETURN,
+        /// `NUMBER`: the cluster's `start-limit`.
+        LIMIT_STARTS,
         /// Each VM must run where the cluster thinks, and no shutdown may be unfinished, unless a resource is failed or in doubt.
         EXPECT_SERVICE,
         /// Twenty minutes pass, in which the cluster must come to rest.
@@ -137,6 +151,10 @@ record Event(Kind kind, List<String> arguments) {
 
     String text(int index) {
         return arguments.get(index);
+    }
+
+    Duration duration(int index) {
+        return Duration.ofMillis(Long.parseLong(text(index)));
     }
 
     NodeName host(int index) {

@@ -2,6 +2,7 @@ package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.control.edit.CibValues;
@@ -10,6 +11,8 @@ import io.systole.control.edit.MigrationRule;
 import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.migration.AbortPolicy;
+import io.systole.control.request.CancelShutdown;
+import io.systole.control.request.ShutDownCluster;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.FailedCheckNotes;
 import io.systole.control.workflow.ForcedMigrations;
@@ -20,7 +23,6 @@ import io.systole.model.Task;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +46,7 @@ record EventPlayer(
                     EXPECT_CONTROL,
                     EXPECT_SERVICE,
                     EXPECT_DRAINS,
+                    EXPECT_RETURN,
                     RECOVER,
                     TRY_LOSS,
                     TRY_SHUTDOWN ->
@@ -131,7 +134,7 @@ record EventPlayer(
                 cluster.resourceFaults().restoreDefinition(event.text(0), event.host(1));
             }
             case REPORT_FACTS -> {
-                var delay = Duration.ofMillis(Long.parseLong(event.text(0)));
+                var delay = event.duration(0);
                 health.hasPromptFacts = delay.isZero();
                 cluster.facts().start(delay);
             }
@@ -174,6 +177,25 @@ record EventPlayer(
                 cluster.membership().shutDown(event.host(0));
             }
             case KILL_CONTROLLER -> killController(cluster.host(event.host(0)));
+            case BOOT -> cluster.membership().boot(event.host(0));
+            case HANG_STORAGE ->
+                    cluster.storage()
+                            .hang(
+                                    event.text(0),
+                                    event.arguments().size() > 2
+                                            ? List.of(event.host(2))
+                                            : cluster.hosts().stream()
+                                                    .map(SimulatedHost::name)
+                                                    .toList(),
+                                    event.duration(1));
+            case RESYNC ->
+                    cluster.storage().resync(event.text(0), event.host(1), event.duration(2));
+            case SHUT_DOWN_CLUSTER -> shutDownCluster();
+            case CANCEL_SHUTDOWN -> change(it -> new CancelShutdown().in(it, now));
+            case LIMIT_STARTS -> {
+                health.hasStartLimit = true;
+                change(it -> CibValues.withOption(it, "start-limit", event.text(0)));
+            }
             case BOOT_ALL ->
                     cluster.hosts().forEach(host -> cluster.membership().boot(host.name()));
         }
@@ -185,6 +207,16 @@ record EventPlayer(
         return now.observe()
                 .runningMigration(vm)
                 .filter(it -> AbortPolicy.obstacle(it, now).isEmpty());
+    }
+
+    private void shutDownCluster() {
+        UnaryOperator<Element> request =
+                it ->
+                        new ShutDownCluster(/* powersOff= */ false, /* within= */ Optional.empty())
+                                .in(new Snapshot(it, cluster.now(), _ -> Policy.CONTINUITY));
+        ClusterShutdown.in(request.apply(cluster.document()), cluster.now())
+                .ifPresent(it -> cluster.markHosts(it.mark()));
+        change(request);
     }
 
     private void supervise() {

@@ -59,6 +59,8 @@ final class Health {
     /// VMs that may migrate to an unfit host.
     final Set<String> forced = new HashSet<>();
 
+    boolean hasStartLimit;
+
     /// Whether a `systoled` has been frozen.
     boolean hasStaleFacts;
 

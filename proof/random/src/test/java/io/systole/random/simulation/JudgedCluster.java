@@ -61,6 +61,8 @@ final class JudgedCluster {
     private final DelayJudge delays;
     private final CrashJudge crashes;
     private final RequestJudge requests;
+    private final StorageJudge storage;
+    private final PowerJudge power;
     private final EventPlayer player;
     private final ScriptRecorder recorder;
     private final EventLog log = new EventLog();
@@ -90,6 +92,8 @@ final class JudgedCluster {
         delays = new DelayJudge(cluster, layout, health, this::broken);
         crashes = new CrashJudge(cluster, layout, health, this::broken);
         requests = new RequestJudge(cluster, layout, health, this::broken);
+        storage = new StorageJudge(cluster, health, this::broken);
+        power = new PowerJudge(cluster, layout, health, this::broken);
         checks = new CheckJudge(cluster, this::broken);
         player = new EventPlayer(cluster, layout, health, events, checks);
         recorder = new ScriptRecorder(cluster.now());
@@ -164,6 +168,7 @@ final class JudgedCluster {
         }
         checks.atRest();
         dependencies.atRest();
+        power.atRest();
         transitionsAtRest = cluster.transitions();
         recorder.add(Event.of(Event.Kind.SETTLE), cluster.now());
         return Progress.AT_REST;
@@ -191,6 +196,8 @@ final class JudgedCluster {
         if (members() > members) delays.reset();
         if (health.isSupervised) calls.forEach(this::noticeAbort);
         player.noteFrozen();
+        storage.update();
+        power.update();
         dependencies.update();
         requests.checkShutdowns();
     }
@@ -263,6 +270,8 @@ final class JudgedCluster {
         log(() -> "event: " + event);
         delays.before(event);
         crashes.before(event);
+        storage.before(event);
+        power.before(event);
         try {
             perform(event);
         } finally {
@@ -281,13 +290,20 @@ final class JudgedCluster {
                                 "no host is up, so the cluster can't settle");
                 judgeAtRest();
             }
-            case WAIT -> pass(Duration.ofMillis(Long.parseLong(event.text(0))));
+            case WAIT -> pass(event.duration(0));
             case WITHOUT -> health.policy = health.policy.without(Behavior.valueOf(event.text(0)));
             case FOLLOW_UP -> followUp();
             case EXPECT_CONTROL -> status.expectControl(event.text(0));
             case EXPECT_SERVICE -> status.expectService();
             case EXPECT_DRAINS -> requests.expectEnd(this::pass);
-            case RECOVER -> status.recover();
+            case EXPECT_RETURN -> {
+                status.recover();
+                power.expectReturn();
+            }
+            case RECOVER -> {
+                status.recover();
+                if (isSettled()) power.atRest();
+            }
             case TRY_LOSS -> status.tryLoss(event.host(0));
             case TRY_SHUTDOWN -> {
                 player.drain(event.host(0));
@@ -308,6 +324,7 @@ final class JudgedCluster {
         plannedAt = now;
         if (plans.size() < transition) plans.add(plan(cib, now, transition));
         lastCheck = plans.get(transition - 1).verdict();
+        power.planned(plans.get(transition - 1).graph());
         return plans.get(transition - 1).graph();
     }
 
@@ -344,6 +361,7 @@ final class JudgedCluster {
 
         crashes.called(call);
         checks.called(call);
+        power.called(call, host);
         if (call.is(Task.START)) health.unawaited.remove(resource);
         if (call.is(Task.MIGRATE_TO)) checkTarget(resource, host, call.partner().orElseThrow());
         Optional<Fault> chosen = faults.of(call, host);
@@ -355,6 +373,15 @@ final class JudgedCluster {
         Optional<Fault> fault =
                 isRefused ? Optional.of(new Fault.Fails(Fault.Done.NOTHING)) : chosen;
         log(() -> Script.nameOf(call, host) + " " + Outcome.of(fault));
+        boolean hangs = storage.called(call, host, fault.isPresent());
+        boolean departs = call.is(Task.MIGRATE_TO) && cluster.running().runs(resource, host);
+        note(call, host, hangs ? fault.or(() -> Optional.of(new Fault.Hangs())) : fault, departs);
+        return health.isSupervised && departs ? fault.or(() -> Optional.of(LONG_MIGRATION)) : fault;
+    }
+
+    /// Notes in [Health] what follows from a call.
+    private void note(AgentCall call, NodeName host, Optional<Fault> fault, boolean departs) {
+        String resource = call.resource();
         if (fault.isPresent()) health.everFailed.add(resource);
         boolean isUndefined = health.undefined.contains(new Health.Place(resource, host));
         if (call.is(Task.START) && isUndefined) health.everFaulty.add(resource);
@@ -364,7 +391,7 @@ final class JudgedCluster {
         if (call.is(Task.MIGRATE_TO) && fault.orElse(null) instanceof Fault.Hangs)
             health.hanging.add(resource);
         // A new DC may repeat a migration whose VM has left. That is no new evidence.
-        boolean departs = call.is(Task.MIGRATE_TO) && cluster.running().runs(resource, host);
+
         if (departs || call.is(Task.START)) health.failedDepartures.remove(resource);
         if (call.is(Task.MIGRATE_TO) && fault.isPresent())
             health.failedDepartures.put(resource, host);
@@ -379,7 +406,6 @@ final class JudgedCluster {
             health.faulty.add(resource);
         else if (call.is(Task.START) && cluster.running().hosts(resource).isEmpty())
             health.faulty.remove(resource);
-        return health.isSupervised && departs ? fault.or(() -> Optional.of(LONG_MIGRATION)) : fault;
     }
 
     /// Judged by the input of the plan. A host that can't wait any longer may send a VM anywhere.

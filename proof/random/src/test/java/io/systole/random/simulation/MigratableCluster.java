@@ -129,7 +129,10 @@ final class MigratableCluster {
     /// A clone, a cloned group or a promotable clone, to which VMs are tied by an ordering, a colocation or both.
     private void addMachinesOnStorage() {
         boolean promotable = oneIn(4);
-        var parts = !promotable && oneIn(3) ? List.of(service(), service()) : List.of(service());
+        var parts =
+                !promotable && oneIn(3)
+                        ? List.of(service(), disk("Filesystem"))
+                        : List.of(disk(promotable ? "drbd" : "Filesystem"));
         boolean anyInstance = !promotable && oneIn(6);
         var meta =
                 Element.of("meta_attributes", "id", id("set"))
@@ -183,6 +186,10 @@ final class MigratableCluster {
 
     private Element service() {
         return primitive("svc" + ++ids, "Dummy");
+    }
+
+    private Element disk(String type) {
+        return primitive("svc" + ++ids, type);
     }
 
     private Element primitive(String name, String type) {

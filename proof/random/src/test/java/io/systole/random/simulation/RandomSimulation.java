@@ -2,6 +2,7 @@ package io.systole.random.simulation;
 
 import io.systole.control.edit.Drain;
 import io.systole.model.NodeName;
+import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.random.simulation.Event.Kind;
 import io.systole.simulated.AgentCall;
@@ -10,6 +11,8 @@ import io.systole.simulated.Fault.Done;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +71,9 @@ final class RandomSimulation {
     /// Present if the VMs have checks.
     private final Optional<Random> services;
 
+    /// Present if storage may hang or be behind, and the power may fail.
+    private final Optional<Random> site;
+
     private final Map<String, NodeName> missingDefinitions = new TreeMap<>();
     private final JudgedCluster judged;
     private final SimulatedCluster cluster;
@@ -78,6 +84,7 @@ final class RandomSimulation {
     private boolean isReplacingGuest;
 
     private int changes;
+    private boolean isInSiteEvent;
     private boolean wasAnyUnmanaged;
     private boolean isTryingPromises;
 
@@ -95,6 +102,8 @@ final class RandomSimulation {
         if (seed % 11 < 2 && cluster.hosts().size() > 2)
             judged.apply(
                     Kind.INCOMPATIBLE, layout.machines().getLast(), one(cluster.hosts()).name());
+        site = Optional.of(new Random(seed + 3)).filter(_ -> seed % 13 < 7);
+        if (seed % 13 < 2) judged.apply(Kind.LIMIT_STARTS, 1 + seed % 13);
         services = Optional.of(new Random(seed + 2)).filter(_ -> seed % 5 < 2);
         services.ifPresent(choices -> {
             for (String vm : layout.machines())
@@ -189,6 +198,72 @@ final class RandomSimulation {
     // ---- Events.
 
     private void event() {
+        if (site.isPresent() && !isInSiteEvent && site.get().nextInt(4) == 0) {
+            isInSiteEvent = true;
+            siteEvent(site.get());
+            isInSiteEvent = false;
+        } else ordinaryEvent();
+    }
+
+    private void siteEvent(Random choices) {
+        Duration length =
+                Duration.ofSeconds(List.of(15, 45, 150, 400, 900, 2400).get(choices.nextInt(6)));
+        if (!layout.mounts().isEmpty() && choices.nextInt(4) > 0) {
+            if (choices.nextInt(5) == 0)
+                judged.apply(
+                        Kind.HANG_STORAGE,
+                        one(layout.mounts()),
+                        length.toMillis(),
+                        one(cluster.hosts()).name());
+            else judged.apply(Kind.HANG_STORAGE, one(layout.mounts()), length.toMillis());
+            passWithEvent(length.plusSeconds(1), choices);
+            pass(Duration.ofMinutes(1));
+        } else if (!layout.replicated().isEmpty() && choices.nextInt(4) > 0) {
+            String disk = one(layout.replicated());
+            List<NodeName> copies = cluster.running().hosts(disk);
+            List<NodeName> secondaries =
+                    copies.stream()
+                            .filter(it ->
+                                    cluster.running().role(disk, it) != Role.PROMOTED
+                                            || choices.nextInt(3) == 0)
+                            .toList();
+            if (copies.size() < 2 || secondaries.isEmpty()) return;
+            judged.apply(Kind.RESYNC, disk, one(secondaries), length.toMillis());
+            judged.apply(Kind.DRAIN, one(copies));
+            passWithEvent(length, choices);
+        } else powerFailure(choices);
+    }
+
+    /// The shutdown is cancelled, or the hosts go off and boot in a random order.
+    private void powerFailure(Random choices) {
+        judged.apply(Kind.SHUT_DOWN_CLUSTER);
+        passWithEvent(Duration.ofSeconds(1 + choices.nextInt(10)), choices);
+        if (choices.nextInt(4) > 0 && !judged.isSwitchedOff()) judged.apply(Kind.RECOVER);
+        if (choices.nextInt(3) == 0) judged.apply(Kind.CANCEL_SHUTDOWN);
+        else {
+            var hosts = new ArrayList<>(cluster.hosts());
+            for (SimulatedHost it : hosts)
+                if (it.isUp() && choices.nextBoolean()) judged.apply(Kind.SHUT_DOWN, it.name());
+            pass(Duration.ofSeconds(choices.nextInt(60)));
+            for (SimulatedHost it : hosts) if (it.isUp()) judged.apply(Kind.LOSE_POWER, it.name());
+            pass(Duration.ofMinutes(1));
+            Collections.shuffle(hosts, choices);
+            for (SimulatedHost it : hosts) {
+                judged.apply(Kind.BOOT, it.name());
+                pass(Duration.ofSeconds(choices.nextInt(8) == 0 ? 400 : choices.nextInt(60)));
+            }
+        }
+        if (choices.nextBoolean()) judged.apply(Kind.EXPECT_RETURN);
+    }
+
+    private void passWithEvent(Duration time, Random choices) {
+        Duration part = Duration.ofMillis(choices.nextLong(time.toMillis()));
+        pass(part);
+        if (choices.nextInt(3) > 0) ordinaryEvent();
+        pass(time.minus(part));
+    }
+
+    private void ordinaryEvent() {
         SimulatedHost host = one(cluster.hosts());
         NodeName name = host.name();
         if (!judged.health().incompatible.isEmpty() && random.nextInt(4) == 0) {
@@ -264,7 +339,8 @@ final class RandomSimulation {
 
     /// The resource stays healthy, so it must not be stopped. Often something else happens while its host is asked.
     private void falseAlarm() {
-        if (layout.askedAgain().isEmpty() || !judged.isSettled()) return;
+        if (layout.askedAgain().isEmpty() || cluster.storage().isAway() || !judged.isSettled())
+            return;
         String resource = one(layout.askedAgain());
         if (alarms.merge(resource, 1, Integer::sum) > FORGIVEN_ALARMS) return;
         judged.apply(Kind.FALSE_ALARM, resource, random.nextInt(4));
@@ -282,6 +358,7 @@ final class RandomSimulation {
                 random.nextInt(3) == 0
                         && judged.isSettled()
                         && !wasAnyUnmanaged
+                        && !isInSiteEvent
                         && judged.health().unclean.isEmpty()
                         && !judged.health().everFailed.contains(machine)
                         && cluster.hosts().stream().allMatch(SimulatedHost::isUp);

@@ -1,6 +1,7 @@
 package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.control.edit.CibValues;
@@ -109,7 +110,12 @@ final class TimelineJudge {
             if (before != null && now.outages() > before.outages()) {
                 boolean hasCrashed = now.crashes() > before.crashes();
                 End end = hasCrashed || health.alarms.containsKey(vm) ? End.UNNOTICED : End.STOP;
-                outages(vm).add(new Outage(end, inDoubt.remove(vm) != null));
+                // Only `systole shutdown` lets a host go off after a failed stop.
+                boolean outlivedStop =
+                        hasCrashed
+                                && stops.containsKey(vm)
+                                && ClusterShutdown.isNoted(cluster.document());
+                outages(vm).add(new Outage(end, inDoubt.remove(vm) != null || outlivedStop));
                 if (!wasBeingStopped(vm) && hasCrashed && !usesPostCopy(vm)) awaitingNotice.add(vm);
             }
             NodeName last = lastHosts.get(vm);

@@ -1,0 +1,142 @@
+package io.systole.random.simulation;
+
+import io.systole.control.edit.CibValues;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.simulated.AgentCall;
+import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
+import io.systole.transition.Step;
+import io.systole.transition.TransitionGraph;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// `systole shutdown` stops everything in order, without a migration or a fencing, and what ran comes back. No more VMs boot at a
+/// time than `start-limit` allows.
+final class PowerJudge {
+    /// The default, less the rounding of recorded times.
+    private static final Duration BOOT_TIME = Duration.ofSeconds(58);
+
+    private final SimulatedCluster cluster;
+    private final Layout layout;
+    private final Health health;
+    private final Consumer<String> broken;
+
+    /// The hosts on which Pacemaker has run since the request. The shutdown is in force while there is one.
+    private final Set<NodeName> witnesses = new HashSet<>();
+
+    private boolean isPlanOfShutdown;
+    private List<String> ran = List.of();
+    private int startLimit = Integer.MAX_VALUE;
+    private final Map<String, Instant> boots = new HashMap<>();
+
+    PowerJudge(SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
+        this.cluster = cluster;
+        this.layout = layout;
+        this.health = health;
+        this.broken = broken;
+    }
+
+    /// To be called before the event takes effect.
+    void before(Event event) {
+        switch (event.kind()) {
+            case SHUT_DOWN_CLUSTER -> {
+                ran = layout.singles().stream().filter(this::runs).toList();
+                cluster.hosts().stream()
+                        .filter(it ->
+                                it.isUp() && CibValues.isOnline(cluster.document(), it.name()))
+                        .forEach(it -> witnesses.add(it.name()));
+            }
+            case CANCEL_SHUTDOWN -> witnesses.clear();
+            case LIMIT_STARTS -> startLimit = Integer.parseInt(event.text(0));
+            // A VM with a check boots until that passes.
+            case CHECK -> startLimit = Integer.MAX_VALUE;
+            // These erase the record of a start.
+            case CLEAN_UP, SET_PARAMETER -> boots.clear();
+            case KILL_CONTROLLER -> {
+                boots.clear();
+                witnesses.remove(event.host(0));
+            }
+            default -> {}
+        }
+    }
+
+    /// To be called whenever time has passed.
+    void update() {
+        witnesses.removeIf(it -> !cluster.host(it).isUp());
+    }
+
+    void planned(TransitionGraph graph) {
+        update();
+        isPlanOfShutdown = !witnesses.isEmpty();
+        if (isPlanOfShutdown && graph.steps().stream().anyMatch(Step::isFencing))
+            broken.accept("a host is fenced during the shutdown");
+    }
+
+    void called(AgentCall call, NodeName host) {
+        String resource = call.resource();
+        if (isPlanOfShutdown && (call.is(Task.START) || call.is(Task.MIGRATE_TO)))
+            broken.accept("%s of %s during the shutdown".formatted(call.action(), resource));
+        if (isPlanOfShutdown && call.is(Task.STOP) && cluster.running().runs(resource, host))
+            for (Dependency it : layout.dependencies())
+                if (it.restarts()
+                        && it.first().equals(resource)
+                        && runs(it.then())
+                        && canStop(it.then()))
+                    broken.accept(
+                            "%s is stopped before its dependant %s".formatted(resource, it.then()));
+        if (call.is(Task.STOP) || call.is(Task.MIGRATE_TO)) boots.remove(resource);
+        if (call.is(Task.START) && layout.machines().contains(resource)) noteBoot(resource);
+    }
+
+    private void noteBoot(String vm) {
+        boots.entrySet()
+                .removeIf(it ->
+                        it.getValue().plus(BOOT_TIME).isBefore(cluster.now())
+                                || health.everFailed.contains(it.getKey())
+                                || health.faulty.contains(it.getKey())
+                                || (!runs(it.getKey()) && it.getValue().isBefore(cluster.now())));
+        boots.put(vm, cluster.now());
+        if (boots.size() > startLimit) broken.accept(vm + " boots beyond the start-limit");
+    }
+
+    void atRest() {
+        if (!witnesses.isEmpty()
+                && layout.singles().stream().allMatch(this::canStop)
+                && cluster.migrations().isEmpty())
+            for (String it : layout.singles())
+                if (runs(it)) broken.accept(it + " outlives the shutdown");
+    }
+
+    /// What ran may have been only kept on a drained or banned host, or may now lose its room to something that was down.
+    void expectReturn() {
+        if (witnesses.isEmpty()
+                && health.drained.isEmpty()
+                && health.banned.isEmpty()
+                && health.hidden.isEmpty()
+                && health.failedStarts.isEmpty()
+                && health.unclean.isEmpty()
+                && !health.hasUnmanaged
+                && health.faulty.isEmpty()
+                && cluster.hosts().stream().allMatch(SimulatedHost::isUp)
+                && (!layout.hasUtilization() || ran.containsAll(layout.singles())))
+            for (String it : ran)
+                if (!runs(it)) broken.accept(it + " does not return after the shutdown");
+    }
+
+    private boolean canStop(String resource) {
+        return !health.hasUnmanaged
+                && !health.faulty.contains(resource)
+                && !health.hidden.contains(resource);
+    }
+
+    private boolean runs(String resource) {
+        return !cluster.running().hosts(resource).isEmpty();
+    }
+}
