@@ -1,5 +1,6 @@
 package io.systole.hosts;
 
+import static io.systole.hosts.cluster.Software.FUSE;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,6 +10,7 @@ import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.Scheduler;
 import io.systole.hosts.comparison.Fault;
 import io.systole.hosts.comparison.FaultCluster;
+import io.systole.hosts.comparison.NasCluster;
 import io.systole.hosts.comparison.RecoveryDelay;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,11 +24,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Writes the README's table of faults: `mvn -Dquick -pl proof/hosts -am verify -Dit.test=FaultTableIT -Drewrite`.
-@RealHosts({GUESTS, LIBVIRT})
+@RealHosts({GUESTS, LIBVIRT, FUSE})
 @EnabledIfSystemProperty(named = "systole.rewrite", matches = "true")
 class FaultTableIT {
+    private static final Path README = Path.of(System.getProperty("systole.home"), "README.md");
     private static final String BEGIN = "<!-- FaultTableIT writes from here -->\n";
     private static final String END = "<!-- to here -->";
+
+    private static final String HUNG_STORAGE =
+            "| its storage hangs on all hosts for three minutes |";
 
     private record Column(Map<Fault, Integer> reboots, RecoveryDelay delay) {}
 
@@ -39,13 +45,12 @@ class FaultTableIT {
             systole = play(Scheduler.SYSTOLE);
             stock = other.get();
         }
-        Path readme = Path.of(System.getProperty("systole.home"), "README.md");
-        String text = Files.readString(readme);
+        String text = Files.readString(README);
         Files.writeString(
-                readme,
+                README,
                 text.substring(0, text.indexOf(BEGIN))
                         + BEGIN
-                        + table(stock, systole)
+                        + table(stock, systole, hungStorageRow(text))
                         + text.substring(text.indexOf(END)));
 
         systole.reboots()
@@ -55,6 +60,29 @@ class FaultTableIT {
         assertTrue(
                 later.compareTo(systole.delay().monitor().plusSeconds(5)) <= 0,
                 "later by " + later);
+    }
+
+    /// This row needs a cluster with a mount, and so is measured by itself.
+    @Test
+    void hungStorageRebootsNoGuest() throws Exception {
+        try (var beside = Executors.newSingleThreadExecutor()) {
+            var stock = beside.submit(() -> rebootsByHungStorage(Scheduler.STOCK));
+            int systole = rebootsByHungStorage(Scheduler.SYSTOLE);
+            String row = "%s %d | %d |".formatted(HUNG_STORAGE, stock.get(), systole);
+            String text = Files.readString(README);
+            Files.writeString(README, text.replace(hungStorageRow(text), row));
+            assertEquals(0, systole);
+        }
+    }
+
+    private static int rebootsByHungStorage(Scheduler scheduler) throws IOException {
+        try (var nas = new NasCluster(scheduler)) {
+            return nas.rebootServer(() -> {});
+        }
+    }
+
+    private static String hungStorageRow(String readme) {
+        return readme.lines().filter(it -> it.startsWith(HUNG_STORAGE)).findFirst().orElseThrow();
     }
 
     private static Column play(Scheduler scheduler) throws IOException {
@@ -70,10 +98,11 @@ class FaultTableIT {
         }
     }
 
-    private static String table(Column stock, Column systole) {
+    private static String table(Column stock, Column systole, String firstRow) {
         var table =
                 new StringBuilder(
                         "\n| what happens to `vm1` | guests rebooted: Pacemaker's scheduler | Systole |\n|---|--:|--:|\n");
+        table.append(firstRow).append('\n');
         for (Fault fault : Fault.values())
             table.append(
                     "| %s | %d | %d |\n"

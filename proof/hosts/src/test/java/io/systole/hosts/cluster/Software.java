@@ -25,6 +25,7 @@ public enum Software {
     FUSE("bindfs", "bindfs"),
     IPMI("fence_ipmilan ipmi_sim ipmitool", "fence-agents openipmi ipmitool"),
     SYSTEMD("systemctl systemd-socket-activate", "systemd"),
+    NUT("upsmon upsd", "nut-client nut-server"),
     CURL("curl", "curl"),
     GIT("git", "git"),
     BACKUPS("virtnbdbackup virtnbdrestore mke2fs debugfs e2fsck", "virtnbdbackup e2fsprogs"),

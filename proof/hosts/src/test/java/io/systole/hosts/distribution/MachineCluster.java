@@ -50,6 +50,11 @@ final class MachineCluster implements AutoCloseable {
         return new MachineCluster(test, names).start(MachineCluster::followManual);
     }
 
+    /// `kvm1` and `kvm2`, on which nothing is set up.
+    static MachineCluster twoBareHosts(Class<?> test) throws IOException {
+        return new MachineCluster(test, List.of("kvm1", "kvm2")).start(_ -> {});
+    }
+
     /// Only `kvm1`, with a folder of its own for the disks.
     static MachineCluster withoutPacemaker(Class<?> test) throws IOException {
         return new MachineCluster(test, List.of("kvm1"))
