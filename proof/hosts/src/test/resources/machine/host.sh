@@ -15,6 +15,8 @@ mount --rbind /dev "$root/dev"
 mount -t tmpfs -o mode=1777 tmpfs "$root/dev/shm"
 mount -t tmpfs -o mode=1777 tmpfs "$root/tmp"
 mount -t tmpfs -o mode=755 tmpfs "$root/run"
+# The guests are emulated. With a /dev/kvm that QEMU's user can't open, libvirt would probe QEMU for ten seconds before each start.
+if [[ -e /dev/kvm ]]; then install -m 600 /dev/null "$root/run/no-kvm" && mount --bind "$root/run/no-kvm" "$root/dev/kvm"; fi
 mkdir -p "$root/run/lock" "$root/run/resource-agents" "$root/shared"
 mount --bind /mnt/shared "$root/shared"
 # Tests run programs on the host with their own Java. That of Debian has its settings in /etc.
