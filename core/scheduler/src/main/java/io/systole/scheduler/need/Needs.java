@@ -80,11 +80,23 @@ public final class Needs {
             Primitive layer = layers.poll();
             for (Resource resource : inventory.all())
                 if (resource instanceof Primitive it
-                        && of(it).stream().anyMatch(need -> need.includes(layer))
+                        && (of(it).stream().anyMatch(need -> need.includes(layer))
+                                || startsAfter(it, layer))
                         && users.add(it.baseId())
                         && !it.isVm()) layers.add(it);
         }
         return Collections.unmodifiableSet(users);
+    }
+
+    /// Whether any ordering relates the two, also an optional one. A VM freezes with its disk, however loosely it is tied to it.
+    private boolean startsAfter(Primitive resource, Primitive first) {
+        return Stream.concat(
+                        resource.lineage().stream()
+                                .flatMap(it -> byThen.getOrDefault(it, List.of()).stream())
+                                .filter(it -> it.force() != Ordering.Force.SERIALIZE)
+                                .map(Ordering.Pair::first),
+                        minimumOrderingsOf(resource).stream().flatMap(it -> it.firsts().stream()))
+                .anyMatch(it -> it.resource().includes(first));
     }
 
     /// Returns the dependencies whose boot restarts the primitive. Only orderings count, and of these neither those after

@@ -3,6 +3,7 @@ package io.systole.scheduler.precedence;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -11,6 +12,7 @@ import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.need.PostponedBoots;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.InstanceHandover;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.OrderFlag;
@@ -20,6 +22,7 @@ import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Restarts a dependant that is still running when its dependency *boots*: starts after an outage. The orderings alone
@@ -37,6 +40,7 @@ public final class RestartsAfterBoot {
     private final Assignment assignment;
     private final Constraints constraints;
     private final Needs needs;
+    private final InstanceHandover handover;
 
     public RestartsAfterBoot(Planning planning, Needs needs) {
         this.draft = planning.draft();
@@ -44,13 +48,15 @@ public final class RestartsAfterBoot {
         this.assignment = planning.assignment();
         this.constraints = planning.constraints();
         this.needs = needs;
+        this.handover = new InstanceHandover(situation, assignment);
     }
 
     /// Adds the restarts. Call this once it is known which starts can run.
     ///
     /// @return whether the draft has changed
     public boolean add() {
-        if (draft.actions().stream().noneMatch(this::isBoot)) return false;
+        if (draft.actions().stream().noneMatch(it -> isBoot(it) || isForcedRestart(it)))
+            return false;
         // These resources don't boot in this transition, because they are still being probed or a
         // dependant can't be stopped yet. They cause no restart now.
         Set<Primitive> postponed =
@@ -128,12 +134,21 @@ public final class RestartsAfterBoot {
             if (!dependency.isUpWith(it -> situation.of(it).isActive() || !bootsOf(it).isEmpty()))
                 return List.of();
             for (Primitive down : dependency.down(situation)) boots.addAll(bootsOf(down));
+            if (dependency.isUpWith(situation::isServing)
+                    && !dependency.isUpWith(it ->
+                            !bootsOf(it).isEmpty()
+                                    || (situation.isServing(it) && forcedRestartsOf(it).isEmpty())))
+                for (Primitive part : dependency.primitives()) boots.addAll(forcedRestartsOf(part));
         }
         return boots;
     }
 
     private List<Action> bootsOf(Primitive resource) {
         return draft.all(resource, Task.START).stream().filter(this::isBoot).toList();
+    }
+
+    private List<Action> forcedRestartsOf(Primitive resource) {
+        return draft.all(resource, Task.START).stream().filter(this::isForcedRestart).toList();
     }
 
     private boolean isProbed(Primitive resource) {
@@ -149,13 +164,32 @@ public final class RestartsAfterBoot {
 
     /// Whether the action really starts a managed resource that is down, has failed or is lost.
     private boolean isBoot(Action action) {
+        return startedBy(action).filter(it -> !situation.isServing(it)).isPresent();
+    }
+
+    /// Whether the action starts a member of a cloned group that has first stopped with its node. The orderings miss that
+    /// outage of the last whole instance if a part of another one stays up.
+    private boolean isForcedRestart(Action action) {
+        return startedBy(action)
+                .filter(it ->
+                        it.top() instanceof Clone
+                                && it.parent().orElseThrow() instanceof Group
+                                && situation.isServing(it)
+                                && !it.isMigratable()
+                                && situation
+                                        .of(situation.currentNode(it).orElseThrow())
+                                        .shuttingDown()
+                                && !handover.startsBeforeStop(it))
+                .isPresent();
+    }
+
+    private Optional<Primitive> startedBy(Action action) {
         return action.is(Task.START)
-                && action.isRequired()
-                && action.isRunnable()
-                && !action.isPseudo()
-                && action.primitive()
-                        .filter(it -> !situation.isServing(it) && assignment.isManaged(it))
-                        .isPresent();
+                        && action.isRequired()
+                        && action.isRunnable()
+                        && !action.isPseudo()
+                ? action.primitive().filter(assignment::isManaged)
+                : Optional.empty();
     }
 
     /// Orders the dependant's stop before each boot, and its start after it. `PULLS_THEN` makes that start required, and

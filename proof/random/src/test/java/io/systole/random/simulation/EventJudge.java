@@ -119,7 +119,10 @@ final class EventJudge {
                     wasCalled(Task.MIGRATE_FROM, resource, host);
             case ClusterEvent.OperationFailed(var resource, var host, var task, _) -> {
                 // A stop that is only slow may time out, too.
-                if (task.equals(Task.STOP)) health.unclean.add(host);
+                if (task.equals(Task.STOP)) {
+                    health.unclean.add(host);
+                    health.failedStops.add(resource);
+                }
                 yield wasCalled(task, resource, host);
             }
             case ClusterEvent.MonitorFailed(var resource, var host, _) ->

@@ -61,6 +61,9 @@ final class Health {
 
     boolean hasStartLimit;
 
+    /// Resources whose last stop has failed. During `systole shutdown` they hold nothing up.
+    final Set<String> failedStops = new HashSet<>();
+
     /// Whether a `systoled` has been frozen.
     boolean hasStaleFacts;
 

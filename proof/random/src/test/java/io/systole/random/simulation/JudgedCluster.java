@@ -194,6 +194,7 @@ final class JudgedCluster {
         cluster.runTo(next);
         if (!cluster.coordinator().equals(dc)) health.lastControllerLoss = next;
         if (members() > members) delays.reset();
+        if (members() > members || !cluster.coordinator().equals(dc)) power.historiesRewritten();
         if (health.isSupervised) calls.forEach(this::noticeAbort);
         player.noteFrozen();
         storage.update();
@@ -352,7 +353,7 @@ final class JudgedCluster {
     private Optional<Fault> called(AgentCall call, NodeName host) {
         String resource = call.resource();
         operations.checkEffects(cluster.now());
-        operations.check(call, host, lastCheck);
+        operations.check(call, host, lastCheck, power.isPlanOfShutdown());
         events.called(call, host);
         timeline.called(call, host);
         dependencies.update();
@@ -362,7 +363,10 @@ final class JudgedCluster {
         crashes.called(call);
         checks.called(call);
         power.called(call, host);
-        if (call.is(Task.START)) health.unawaited.remove(resource);
+        if (call.is(Task.START)) {
+            health.unawaited.remove(resource);
+            health.failedStops.remove(resource);
+        }
         if (call.is(Task.MIGRATE_TO)) checkTarget(resource, host, call.partner().orElseThrow());
         Optional<Fault> chosen = faults.of(call, host);
         recorder.called(call, host, chosen);

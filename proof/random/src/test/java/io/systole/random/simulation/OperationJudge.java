@@ -36,10 +36,13 @@ final class OperationJudge {
     }
 
     /// @param plan the verdict on the plan that the call belongs to
-    void check(AgentCall call, NodeName host, Optional<Invariants> plan) {
+    /// @param isShutdown whether that plan carries out `systole shutdown`
+    void check(AgentCall call, NodeName host, Optional<Invariants> plan, boolean isShutdown) {
         if (call.is(Task.STOP)) plan.ifPresent(it -> checkStop(call.resource(), host, it));
         if (call.is(Task.MIGRATE_TO)) interrupted.remove(call.resource());
-        for (var disk : layout.disks()) checkDisk(disk, call, host, plan);
+        for (var disk : layout.disks())
+            if (!isShutdown || !health.failedStops.contains(disk.machine()))
+                checkDisk(disk, call, host, plan);
     }
 
     /// To be called whenever time has passed.

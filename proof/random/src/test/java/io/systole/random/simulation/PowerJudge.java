@@ -32,6 +32,10 @@ final class PowerJudge {
     private final Set<NodeName> witnesses = new HashSet<>();
 
     private boolean isPlanOfShutdown;
+
+    /// Whether the plan stops a clone instance in a cluster with capacities.
+    private boolean mayFreeRoom;
+
     private List<String> ran = List.of();
     private int startLimit = Integer.MAX_VALUE;
     private final Map<String, Instant> boots = new HashMap<>();
@@ -72,9 +76,24 @@ final class PowerJudge {
         witnesses.removeIf(it -> !cluster.host(it).isUp());
     }
 
+    /// The DC rewrites its histories when a host joins, or when it is new.
+    void historiesRewritten() {
+        boots.clear();
+    }
+
+    boolean isPlanOfShutdown() {
+        return isPlanOfShutdown;
+    }
+
     void planned(TransitionGraph graph) {
         update();
         isPlanOfShutdown = !witnesses.isEmpty();
+        mayFreeRoom =
+                layout.hasUtilization()
+                        && graph.steps().stream()
+                                .anyMatch(it ->
+                                        it.operation().equals(Task.STOP)
+                                                && it.meta("clone").isPresent());
         if (isPlanOfShutdown && graph.steps().stream().anyMatch(Step::isFencing))
             broken.accept("a host is fenced during the shutdown");
     }
@@ -103,7 +122,8 @@ final class PowerJudge {
                                 || health.faulty.contains(it.getKey())
                                 || (!runs(it.getKey()) && it.getValue().isBefore(cluster.now())));
         boots.put(vm, cluster.now());
-        if (boots.size() > startLimit) broken.accept(vm + " boots beyond the start-limit");
+        if (boots.size() > startLimit && !mayFreeRoom)
+            broken.accept(vm + " boots beyond the start-limit");
     }
 
     void atRest() {

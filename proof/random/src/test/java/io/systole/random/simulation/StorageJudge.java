@@ -92,6 +92,7 @@ final class StorageJudge {
                 isEverywhere
                         && length.compareTo(STORAGE_WAIT) < 0
                         && isCalm(storage)
+                        && !cluster.running().hosts(storage).isEmpty()
                         && cluster.running().hosts(storage).stream()
                                 .allMatch(it -> cluster.host(it).watches(storage));
         began = cluster.now();

@@ -112,11 +112,11 @@ final class TimelineJudge {
                 End end = hasCrashed || health.alarms.containsKey(vm) ? End.UNNOTICED : End.STOP;
                 // Only `systole shutdown` lets a host go off after a failed stop.
                 boolean outlivedStop =
-                        hasCrashed
-                                && stops.containsKey(vm)
+                        health.failedStops.contains(vm)
                                 && ClusterShutdown.isNoted(cluster.document());
-                outages(vm).add(new Outage(end, inDoubt.remove(vm) != null || outlivedStop));
-                if (!wasBeingStopped(vm) && hasCrashed && !usesPostCopy(vm)) awaitingNotice.add(vm);
+                outages(vm).add(new Outage(end, inDoubt.remove(vm) != null));
+                if (!wasBeingStopped(vm) && hasCrashed && !usesPostCopy(vm) && !outlivedStop)
+                    awaitingNotice.add(vm);
             }
             NodeName last = lastHosts.get(vm);
             if (last == null || !cluster.running().hosts(vm).isEmpty()) awaitingNotice.remove(vm);
