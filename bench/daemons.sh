@@ -64,13 +64,15 @@ ask() { # NAME PROGRAM POLICY SECONDS-OF-REST
 
 for size in "${sizes[@]}"; do
     hosts=${size%x*} vms=${size#*x}
-    [ -e "$questions/$size/continuity/06" ] || "${java[@]}" io.systole.bench.WriteRequests "$hosts" "$vms" "$questions/$size"
+    [ -e "$questions/$size/measured/06" ] || "${java[@]}" io.systole.bench.WriteRequests "$hosts" "$vms" "$questions/$size"
     echo "$hosts hosts, $vms VMs"
     "${java[@]}" io.systole.bench.TransportTiming "$questions/$size/pacemaker/01"
     {
         ask stock "$stock" pacemaker 0
-        for policy in pacemaker continuity; do ask "$policy" "$folder/scheduler/pacemaker-schedulerd" "$policy" $((vms < 1000 ? 0 : 10)); done
-        [ -z "$former" ] || ask former "$folder/former/pacemaker-schedulerd" continuity $((vms < 1000 ? 0 : 10))
+        for kind in pacemaker continuity measured; do
+            ask "$kind" "$folder/scheduler/pacemaker-schedulerd" "$kind" $((vms < 1000 ? 0 : 10))
+            [ -z "$former" ] || [ "$kind" = pacemaker ] || ask former "$folder/former/pacemaker-schedulerd" "$kind" $((vms < 1000 ? 0 : 10))
+        done
     } | awk 'NR == 1 {first = $2; later = $3}
         {printf "  %-10s  first %6.0f ms %5.1fx   later %6.0f ms %5.1fx   %5d steps   at most %4d MB, afterwards %4d\n",
             $1, $2, first / $2, $3, later / $3, $4, $5, $6}'

@@ -1,11 +1,13 @@
 package io.systole.operator;
 
+import io.systole.control.migration.PastMigrations;
 import io.systole.control.migration.PrecheckResult;
 import io.systole.control.replication.CopyRepairer;
 import io.systole.control.replication.GuestFollower;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.view.Snapshot;
 import io.systole.host.definition.HelperDefinitions;
+import io.systole.host.facts.CapabilityReporter;
 import io.systole.host.facts.FactReporter;
 import io.systole.host.facts.XenDomainMonitor;
 import io.systole.host.load.LoadReporter;
@@ -47,10 +49,11 @@ record HostTasks(
     ///
     /// @param balancer runs after each measurement of the load
     void start(Balancer balancer) {
-        superviseMigrations();
+        PastMigrations past = superviseMigrations();
         monitorXenDomains();
         FactReporter facts = reportFacts();
-        runPrechecks(facts, followGuests(facts), repairCopies());
+        GuestFollower follower = followGuests(facts);
+        runPrechecks(facts, follower, repairCopies(), reportCapabilities(follower), past);
         measureAndBalance(balancer);
         powerOffAfterShutdown();
         publishFailures();
@@ -73,7 +76,7 @@ record HostTasks(
                 .start();
     }
 
-    private void superviseMigrations() {
+    private PastMigrations superviseMigrations() {
         var reporter =
                 new MigrationReporter(
                         host,
@@ -89,6 +92,7 @@ record HostTasks(
                 "Migrations are not supervised",
                 "Migrations are supervised again.",
                 () -> reporter.update(snapshot()));
+        return reporter.past();
     }
 
     private void monitorXenDomains() {
@@ -147,6 +151,20 @@ record HostTasks(
         facts.inspected(follower.guests(), follower.findings(), follower.inspectedAt());
     }
 
+    private CapabilityReporter reportCapabilities(GuestFollower follower) {
+        String recovery = "This host's memory and processor are reported again.";
+        var reporter =
+                new CapabilityReporter(
+                        host, tools, HELPER, cluster, tasks.task("capabilities", recovery));
+        repeat(
+                "capabilities",
+                Pause.of(CapabilityReporter.PAUSE),
+                "This host's memory and processor are not reported",
+                recovery,
+                () -> reporter.update(snapshot(), follower.guests()));
+        return reporter;
+    }
+
     private CopyRepairer repairCopies() {
         var repairer =
                 new CopyRepairer(
@@ -168,11 +186,17 @@ record HostTasks(
 
     /// Starts the prechecks, whose report also carries the findings of the two other tasks. After a lost connection the
     /// report is published again, because a restart of Pacemaker loses it.
-    private void runPrechecks(FactReporter facts, GuestFollower follower, CopyRepairer repairer) {
+    private void runPrechecks(
+            FactReporter facts,
+            GuestFollower follower,
+            CopyRepairer repairer,
+            CapabilityReporter capabilities,
+            PastMigrations past) {
         var findings =
                 new PrecheckRunner.FurtherFindings() {
                     @Override
                     public void refresh() {
+                        capabilities.refresh();
                         inspectGuests(follower, facts);
                     }
 
@@ -191,6 +215,7 @@ record HostTasks(
                         HELPER,
                         facts,
                         findings,
+                        past,
                         this::snapshot,
                         tasks.task("checks", recovery),
                         log);
@@ -200,8 +225,8 @@ record HostTasks(
                         tasks.task("checks", recovery),
                         "Migrations are not checked beforehand",
                         () -> {
-                            if (cluster.problem().isEmpty()) runner.update();
-                            else runner.forget();
+                            if (cluster.problem().isPresent()) runner.forget();
+                            else if (!capabilities.delaysRefill(snapshot())) runner.update();
                         })
                 .start();
     }

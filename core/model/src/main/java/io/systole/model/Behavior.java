@@ -79,4 +79,8 @@ public enum Behavior {
     KEEP_LAST_COPY,
     /// A resource whose start waits for an unmount, such as an NFS server that moves, is stopped only after that.
     UNMOUNT_FIRST,
+    /// Where no capacities are declared, a VM goes to a host on which it fits by the hosts' reports (`memory-overcommit`).
+    COUNT_MEASURED_MEMORY,
+    /// In a maintenance run, VMs go to the hosts that are finished.
+    PREFER_FINISHED_HOSTS,
 }

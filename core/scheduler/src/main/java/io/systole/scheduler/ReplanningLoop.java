@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 /// 6. Resources that can't start get no room. If their dependencies then do, step 4 is repeated. This is tried from the
 ///    first candidate, too.
 ///
-/// Finally [TargetRotation], [PostponedMigrations] and [AwaitedJobs] may change the best plan, provided that its cost does not rise.
+/// Finally [TargetRotation], [PostponedMigrations], [AwaitedJobs] and [MemoryReview] may change the best plan, provided that its cost does not rise.
 ///
 /// Of a [CandidatePlan], `analysis()` is the whole plan with its interruptions, and `feasible()` leaves out the actions
 /// that could never begin. An *avoidable loss* is a resource that is interrupted or left down, but that another placement
@@ -88,15 +88,17 @@ final class ReplanningLoop {
         if (policy.has(Behavior.TRY_TARGETS_IN_TURN)) best = withTargetsInTurn(best);
         if (policy.has(Behavior.RECOVER_BEFORE_MIGRATING))
             best = withRecoveriesFirst(best, standing);
-        return withJobsAwaited(best);
+        best = withMigrationsHeld(best, AwaitedJobs::holds, /* mayDelayShutdown= */ true);
+        return withMigrationsHeld(best, it -> it.memory().holds(), /* mayDelayShutdown= */ false);
     }
 
-    /// Holds the VMs that can't migrate because of a backup or a block job: all at once, or else one by one. A hold must not
+    /// Holds the VMs that should not migrate, as during a backup or for lack of memory: all at once, or else one by one. A hold must not
     /// stop anything, or delay urgent work other than a shutdown. The recursion ends because each call holds another VM.
-    private Result withJobsAwaited(Result best) {
+    private Result withMigrationsHeld(
+            Result best, Function<ImpactAnalysis, List<Hold>> wanted, boolean mayDelayShutdown) {
         CandidatePlan plan = best.plan();
         List<Hold> all =
-                AwaitedJobs.holds(plan.feasible()).stream()
+                wanted.apply(plan.feasible()).stream()
                         .filter(it -> !plan.holds().inPlace().contains(it))
                         .toList();
         if (all.isEmpty()) return best;
@@ -106,11 +108,9 @@ final class ReplanningLoop {
             Holds others = plan.holds().without(holds.stream().map(Hold::resource).toList());
             Result waiting = runRounds(planning.apply(holdPlanner.withCompanions(others, holds)));
             if (waiting.plan().holds().inPlace().containsAll(holds)
-                    && waiting.plan()
-                            .cost()
-                            .isNoHigherThan(plan.cost(), /* mayDelayShutdown= */ true)
+                    && waiting.plan().cost().isNoHigherThan(plan.cost(), mayDelayShutdown)
                     && waiting.plan().urgent().includesBesideShutdowns(plan.urgent()))
-                return withJobsAwaited(waiting);
+                return withMigrationsHeld(waiting, wanted, mayDelayShutdown);
         }
         return best;
     }

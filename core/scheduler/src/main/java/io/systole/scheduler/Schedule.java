@@ -9,6 +9,7 @@ import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.graph.GraphDiagramWriter;
 import io.systole.scheduler.graph.GraphWriter;
+import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.Needs;
@@ -19,6 +20,7 @@ import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
@@ -256,6 +258,32 @@ public final class Schedule {
     /// Returns the plan's impact on running services, with causes but without advice.
     public ImpactReport impact() {
         return explanation.impact();
+    }
+
+    /// Returns the hosts whose measured memory is too small for the VMs that the plan gives them.
+    public List<MemoryShortfall> overfills() {
+        return analysis.memory().overfills();
+    }
+
+    /// Returns the lack of measured memory that keeps the resource off the host, if any.
+    public Optional<MemoryShortfall> lackOfMemory(String resource, NodeName host) {
+        var inventory = situation.inventory();
+        return inventory.resource(resource).orElse(null) instanceof Primitive it
+                        && situation.of(it).isActive()
+                        && !situation.memory().mayOverfill(it)
+                ? inventory
+                        .node(host.value())
+                        .flatMap(node -> analysis.memory().shortfall(it, node))
+                : Optional.empty();
+    }
+
+    /// Returns why VMs are held on these hosts for lack of measured memory.
+    public List<MemoryShortfall> heldForMemory(List<NodeName> hosts) {
+        var found = new ArrayList<MemoryShortfall>();
+        for (Hold hold : assignment().holds().inPlace())
+            if (hold.reason() instanceof HoldReason.LacksMemory(var it)
+                    && hosts.contains(hold.node().name())) found.add(it);
+        return found;
     }
 
     /// A move that was skipped because it would interrupt a service for a mere preference.

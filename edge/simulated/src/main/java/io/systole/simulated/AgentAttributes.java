@@ -1,7 +1,9 @@
 package io.systole.simulated;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.MemoryReport;
 import io.systole.control.edit.CibValues;
+import io.systole.control.report.HostPlatform;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.simulator.NodeStateEditor;
@@ -11,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Simulates the transient node attributes that resource agents set: promotion scores, node health, and attributes that rules
-/// test, such as `pingd`. A host that is up has the values from the CIB with which the simulation began.
+/// test, such as `pingd`, and the reports of memory and processors. A host that is up has the values from the CIB with which the simulation began.
 final class AgentAttributes {
     /// The prefix of the attribute that holds a resource's promotion score.
     static final String SCORE = "master-";
@@ -53,7 +55,8 @@ final class AgentAttributes {
     private boolean isSetByAgent(String name) {
         return ruleAttributes.contains(name)
                 || name.startsWith(SCORE)
-                || name.startsWith("#health");
+                || name.startsWith("#health")
+                || List.of(MemoryReport.ATTRIBUTE, HostPlatform.ATTRIBUTE).contains(name);
     }
 
     /// Returns the promotion score that an agent sets when it starts: that of current data for DRBD, or else an arbitrary positive one, which makes the instance

@@ -209,7 +209,7 @@ public final class SimulatedCluster implements Cluster {
     }
 
     /// Sets a transient attribute of the host, which aborts a running transition.
-    void report(NodeName host, String attribute, String value) {
+    public void report(NodeName host, String attribute, String value) {
         cibManager.change(host, it -> it.setAttribute(attribute, value));
         controller.changed();
     }

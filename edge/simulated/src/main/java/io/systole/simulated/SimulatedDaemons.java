@@ -128,6 +128,7 @@ final class SimulatedDaemons {
                 /* schedulers= */ List.of(),
                 /* missed= */ List.of(),
                 /* autostarts= */ List.of(),
-                VmFindings.reported(results, document.get()));
+                VmFindings.reported(results, document.get()),
+                /* migrationMillis= */ Map.of());
     }
 }

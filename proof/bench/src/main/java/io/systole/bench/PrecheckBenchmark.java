@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
+import io.systole.control.migration.PastMigrations;
 import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
@@ -98,7 +99,15 @@ public final class PrecheckBenchmark implements TaskStatus {
         var facts = new FactReporter(host, tools, helper, now, this, System.err::println);
         var runner =
                 new PrecheckRunner(
-                        host, tools, helper, facts, List::of, now, this, System.err::println);
+                        host,
+                        tools,
+                        helper,
+                        facts,
+                        List::of,
+                        new PastMigrations(),
+                        now,
+                        this,
+                        System.err::println);
         var millis = new ArrayList<Long>();
         runner.update();
         for (int run = 1; run <= RUNS; run++) {

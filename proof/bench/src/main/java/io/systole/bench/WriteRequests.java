@@ -3,6 +3,7 @@ package io.systole.bench;
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
+import io.systole.cib.status.MemoryReport;
 import io.systole.cib.xml.CibWriter;
 import io.systole.model.Policy;
 import io.systole.pacemaker.wire.HeaderLayout;
@@ -15,10 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 
 /// Writes the scheduler requests that a controller would send on an eventful day, as messages for [SendRequests]:
-/// `WriteRequests HOSTS VMS DIRECTORY`. There is a directory for each policy.
+/// `WriteRequests HOSTS VMS DIRECTORY`. There is a directory for each policy, and one for `continuity` with measured memory.
 ///
 /// Each CIB is the previous one with its plan carried out and the next event applied.
 public final class WriteRequests {
@@ -45,9 +47,13 @@ public final class WriteRequests {
                             .without("execution-date")
                             .with("epoch", "" + epoch)
                             .with("num_updates", "" + number);
-            for (Policy policy : Policy.values()) {
-                String name = policy.toString();
-                String text = requestXml(number, withPolicy(name, document));
+            for (String name : List.of("pacemaker", "continuity", "measured")) {
+                String text =
+                        requestXml(
+                                number,
+                                name.equals("measured")
+                                        ? measured(shape, document)
+                                        : withOption("scheduling-policy", name, document));
                 var frames =
                         MessageWriter.request(
                                 HeaderLayout.UNTIL_3_0_0, number, text, SendRequests.BUFFER_SIZE);
@@ -75,7 +81,42 @@ public final class WriteRequests {
                 List.of());
     }
 
-    private static Element withPolicy(String policy, Element document) {
+    /// Returns the CIB with the hosts' reports in place of the placement strategy.
+    private static Element measured(ClusterShape shape, Element document) {
+        var layout = new ClusterLayout(shape);
+        var sizes = new HashMap<String, Long>();
+        for (int vm = 0; vm < shape.vms(); vm++)
+            sizes.put(GeneratedNames.vm(vm), (long) layout.size(vm).memory());
+        String report = new MemoryReport(layout.capacity().memory(), sizes).format();
+        Element reported =
+                TreeEdit.each(
+                        document,
+                        it -> it.is("node_state"),
+                        state ->
+                                TreeEdit.child(
+                                        state,
+                                        it -> it.is("transient_attributes"),
+                                        Element.of("transient_attributes", "id", state.id()),
+                                        all ->
+                                                TreeEdit.child(
+                                                        all,
+                                                        it -> it.is("instance_attributes"),
+                                                        Element.of(
+                                                                "instance_attributes",
+                                                                "id",
+                                                                "status-" + state.id()),
+                                                        it ->
+                                                                TreeEdit.pair(
+                                                                        it,
+                                                                        MemoryReport.ATTRIBUTE,
+                                                                        report))));
+        return withOption(
+                "placement-strategy",
+                "default",
+                withOption("scheduling-policy", "continuity", reported));
+    }
+
+    private static Element withOption(String name, String value, Element document) {
         return document.changingChild(
                 "configuration",
                 all ->
@@ -84,11 +125,7 @@ public final class WriteRequests {
                                 options ->
                                         options.changingChild(
                                                 "cluster_property_set",
-                                                set ->
-                                                        TreeEdit.pair(
-                                                                set,
-                                                                "scheduling-policy",
-                                                                policy))));
+                                                set -> TreeEdit.pair(set, name, value))));
     }
 
     /// Returns the XML of a request, without indentation, as a controller sends it.

@@ -51,17 +51,17 @@ final class Tables {
                     observe      | inventory transfer migrationhistory hostfact service alarm situation drift storage
                     constraint   | inventory situation
                     verification | inventory transfer migrationhistory hostfact situation constraint
-                    placement    | inventory transfer migrationhistory situation storage
+                    placement    | inventory transfer migrationhistory situation storage hostfact
                     need         | inventory migrationhistory situation constraint placement storage alarm
                     preference   | inventory transfer migrationhistory situation constraint placement
-                    capacity     | inventory situation placement
+                    capacity     | inventory situation placement constraint
                     colocation   | inventory constraint placement
                     promotion    | inventory situation constraint placement colocation
                     assignment   | inventory transfer migrationhistory hostfact situation constraint placement capacity colocation promotion
                     plan         | inventory
                     planning     | inventory situation drift constraint placement plan
                     probe        | inventory transfer migrationhistory situation placement plan planning
-                    migration    | inventory migrationhistory service situation drift placement plan probe
+                    migration    | inventory migrationhistory service situation drift placement plan probe hostfact
                     recurring    | inventory migrationhistory alarm situation drift placement plan planning
                     notification | inventory situation placement plan planning
                     operation    | inventory migrationhistory situation drift constraint placement plan planning migration recurring notification
@@ -71,7 +71,7 @@ final class Tables {
                     precedence   | inventory situation constraint placement need plan planning
                     ordering     | inventory situation constraint placement need plan planning notification precedence
                     graph        | inventory transfer migrationhistory situation placement plan
-                    outage       | inventory transfer migrationhistory hostfact situation drift constraint placement need plan
+                    outage       | inventory transfer migrationhistory hostfact situation drift constraint placement need plan capacity
                     replanning   | inventory migrationhistory hostfact situation constraint placement need outage
                     recovery     | inventory transfer migrationhistory service situation constraint placement need plan precedence outage replanning storage
                     ban          | inventory hostfact situation constraint placement need plan outage replanning
@@ -136,7 +136,7 @@ final class Tables {
                             why        | report view text
                             vm         | definition edit report view migration
                             request    | quorum definition edit report view workflow text migration why vm
-                            plan       | edit report view workflow text status request
+                            plan       | edit report view workflow text status request migration
                             execution  | quorum edit report view workflow . text history status request plan
                             comparison |
                             review     | edit view trace history

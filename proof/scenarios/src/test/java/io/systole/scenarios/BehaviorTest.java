@@ -31,6 +31,8 @@ class BehaviorTest {
             case AWAIT_STORAGE -> "storage-that-answers-on-no-host-is-waited-for";
             case KEEP_LAST_COPY -> "the-only-current-copy-stays-on-its-drained-host";
             case UNMOUNT_FIRST -> "an-nfs-server-stops-after-its-next-host-has-unmounted";
+            case COUNT_MEASURED_MEMORY -> "a-drain-finds-the-only-way-in-which-the-vms-fit";
+            case PREFER_FINISHED_HOSTS -> "a-maintenance-run-prefers-a-finished-host";
             case AWAIT_DISK_JOBS -> "a-drain-waits-for-a-backup";
             case GROW_MIGRATION_TIMEOUT -> "a-large-vm-gets-more-time-to-migrate";
             case CONVERGE_BUSY_GUESTS -> "a-migration-may-throttle-a-busy-guest";

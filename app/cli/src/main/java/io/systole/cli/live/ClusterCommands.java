@@ -13,6 +13,7 @@ import io.systole.cli.maintenance.MaintenanceCommand;
 import io.systole.cli.request.BalanceCommand;
 import io.systole.cli.request.CheckCommand;
 import io.systole.cli.request.CleanupCommand;
+import io.systole.cli.request.DeclareCapacityCommand;
 import io.systole.cli.request.DrainCommand;
 import io.systole.cli.request.MigrateCommand;
 import io.systole.cli.request.PinCommand;
@@ -57,6 +58,7 @@ public final class ClusterCommands {
         commands.put("doctor", () -> new DoctorCommand(access).command());
         commands.put("drain", () -> new DrainCommand(access).command());
         commands.put("undrain", () -> new UndrainCommand(access).command());
+        commands.put("declare-capacity", () -> new DeclareCapacityCommand(access).command());
         commands.put("shutdown", () -> new ShutdownCommand(access).command());
         commands.put("balance", () -> new BalanceCommand(access).command());
         commands.put("migrate", () -> MigrateCommand.live(access).command());

@@ -9,15 +9,18 @@ import io.systole.cli.request.ReadyCommand;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
+import io.systole.control.edit.Drain;
 import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.plan.RunPlan;
+import io.systole.control.request.DrainForecast;
 import io.systole.control.request.Progress;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.MaintenanceText;
 import io.systole.control.text.ShutdownText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
+import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.LiveReturn;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.MaintenanceRun.Remark;
@@ -26,7 +29,9 @@ import io.systole.control.workflow.RunOptions;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import picocli.CommandLine;
@@ -46,6 +51,9 @@ final class MaintenanceDriver {
 
     /// The host whose work is in progress. The shutdown hook reads it after Ctrl-C.
     private volatile Optional<NodeName> workedOn = Optional.empty();
+
+    /// The resources that should return to the host whose work has just ended.
+    private final Map<NodeName, List<String>> returning = new LinkedHashMap<>();
 
     MaintenanceDriver(
             OperatedCluster cluster,
@@ -105,6 +113,7 @@ final class MaintenanceDriver {
         try (var _ = new InterruptMessage(continuationMessage(), this::recordInterruptedWork)) {
             while (true) {
                 Progress progress = watcher.until(this::progressToNextWork, deadline);
+                reportNotReturned();
                 Optional<String> unhealthyVms = MaintenanceText.unhealthy(cluster.document());
                 if (unhealthyVms.isPresent()) {
                     execution.print(unhealthyVms.get());
@@ -136,12 +145,22 @@ final class MaintenanceDriver {
                     return CommandLine.ExitCode.OK;
                 }
                 if (progress instanceof Progress.UnderWay) return timeIsUp();
-                if (!runWork(host.orElseThrow())) return ExitCodes.FAILED;
+                returning.put(host.orElseThrow(), Drain.ran(cluster.document(), host.get()));
+                if (!runWork(host.get())) return ExitCodes.FAILED;
                 if (watcher.until(view -> rejoinProgress(view, host.get()), deadline)
                         instanceof Progress.UnderWay) return timeIsUp();
                 undrain(host.get());
             }
         }
+    }
+
+    private void reportNotReturned() {
+        returning.forEach((host, resources) -> {
+            Snapshot now = cluster.snapshot();
+            DrainForecast.cannotReturn(now, now.schedule(), host, resources)
+                    .forEach(execution::print);
+        });
+        returning.clear();
     }
 
     /// Drains the next host once the command of `--ready` succeeds, and returns false if the time is up first.

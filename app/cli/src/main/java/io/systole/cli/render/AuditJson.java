@@ -1,6 +1,7 @@
 package io.systole.cli.render;
 
 import io.systole.control.diagnosis.Finding;
+import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.audit.Audit;
@@ -64,6 +65,10 @@ public final class AuditJson {
         map.put(
                 "unpromoted",
                 impact.unpromoted().stream().map(EventImpact.Unpromoted::resource).toList());
+        if (!impact.overfills().isEmpty())
+            map.put(
+                    "missingMemory",
+                    impact.overfills().stream().mapToLong(MemoryShortfall::missing).sum());
         map.put("stays", impact.stays().stream().map(HeldResource::resource).toList());
         return map;
     }

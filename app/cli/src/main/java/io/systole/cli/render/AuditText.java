@@ -8,7 +8,9 @@ import io.systole.control.text.WrappedText;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.simulator.audit.Audit;
+import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.EventImpact;
 import io.systole.simulator.audit.HostScenario;
 import io.systole.simulator.remedy.Fix;
@@ -81,6 +83,7 @@ public final class AuditText {
                 switch (audit.findings().getFirst().effect()) {
                     case DOWN -> "resources stay down";
                     case UNPROMOTED -> "a primary is lost and not replaced";
+                    case OVERFILL -> "a host runs out of memory";
                     case STAY -> "a host can't be emptied";
                     case RESTART ->
                             problems.getFirst().fix().isPresent()
@@ -110,6 +113,8 @@ public final class AuditText {
             WrappedText text, String number, AuditProblem problem, Display display) {
         String indent = " ".repeat(number.length());
         text.labelled(number, problem.what()).labelled(indent + "Cause: ", problem.cause() + ".");
+        if (problem.findings().getFirst().effect() == AuditFinding.Effect.OVERFILL)
+            text.paragraph(indent, MemoryShortfall.REMEDY);
         problem.fix()
                 .ifPresent(tried -> {
                     Fix fix = tried.fix();
@@ -147,6 +152,10 @@ public final class AuditText {
         if (avoidable > 0) parts.add(all == 1 ? "avoidable" : avoidable + " avoidable");
         if (!impact.stays().isEmpty()) parts.add(impact.stays().size() + " can't leave");
         if (!impact.unpromoted().isEmpty()) parts.add("no primary");
+        if (!impact.overfills().isEmpty())
+            parts.add(
+                    impact.overfills().stream().mapToLong(MemoryShortfall::missing).sum()
+                            + " MB missing");
         return parts.isEmpty() ? "none" : String.join(", ", parts);
     }
 }

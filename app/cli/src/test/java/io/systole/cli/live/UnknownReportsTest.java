@@ -205,7 +205,8 @@ class UnknownReportsTest extends SimulatedCommands {
                                 .orElseThrow());
             var missed = List.of(MissedPrecheck.of(reason, XEN2, ""));
             var checks =
-                    new HostPrechecks(List.of(), Map.of(), List.of(), missed, List.of(), List.of());
+                    new HostPrechecks(
+                            List.of(), Map.of(), List.of(), missed, List.of(), List.of(), Map.of());
             answers.put(
                     "reports",
                     () ->

@@ -224,7 +224,8 @@ final class VmCluster {
                                 own.schedulers(),
                                 own.missed(),
                                 own.autostarts(),
-                                all))
+                                all,
+                                own.migrationMillis()))
                 .with(cluster.reportAttributes());
     }
 

@@ -39,6 +39,13 @@ public sealed interface HostFact {
                         "its definition %s names another domain, %s".formatted(where, subject);
                 case FILE_MISSING -> "its disk %s is missing %s".formatted(subject, where);
                 case BRIDGE_MISSING -> "its bridge %s is missing %s".formatted(subject, where);
+                case CPU_VENDOR ->
+                        "the processor %s is not by %s, as its guest expects"
+                                .formatted(where, subject);
+                case CPU_FEATURES ->
+                        "the processor %s lacks features that its guest uses: %s"
+                                .formatted(where, subject);
+                case MACHINE_TYPE -> "QEMU %s lacks its machine type %s".formatted(where, subject);
                 case STATE_UNAVAILABLE ->
                         "its TPM state or UEFI variables can't be restored %s (%s)"
                                 .formatted(where, subject);
@@ -59,7 +66,16 @@ public sealed interface HostFact {
         DEFINITION_OUTDATED,
 
         /// The host can't give the guest its saved TPM state or UEFI variables.
-        STATE_UNAVAILABLE;
+        STATE_UNAVAILABLE,
+
+        CPU_VENDOR,
+        CPU_FEATURES,
+        MACHINE_TYPE;
+
+        /// Whether the defect is one of the [IncompatibleHosts]: it concerns the running guest, and a new one may start on the host.
+        public boolean endsWithBoot() {
+            return this == CPU_VENDOR || this == CPU_FEATURES || this == MACHINE_TYPE;
+        }
 
         /// Whether the VM may work anyway: a guest may run without a disk that was detached, or a bridge that is isolated on
         /// purpose.

@@ -4,6 +4,7 @@ import io.systole.cib.Problem.Severity;
 import io.systole.cib.document.Element;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
+import io.systole.model.MemoryAttributes;
 import io.systole.model.PacemakerVersion;
 import io.systole.model.Score;
 import io.systole.model.SpellingSuggestion;
@@ -26,6 +27,8 @@ final class ClusterOptionValidator {
         record Percent() implements Type {}
 
         record Count() implements Type {}
+
+        record Factor() implements Type {}
 
         record Any() implements Type {}
     }
@@ -112,6 +115,7 @@ final class ClusterOptionValidator {
         oneOf("scheduling-policy", "pacemaker", "continuity");
         oneOf("balance", "off", "auto");
         TYPES.put("start-limit", new Type.Count());
+        TYPES.put(MemoryAttributes.OVERCOMMIT, new Type.Factor());
         TYPES.put("balance-cpu", new Type.Percent());
         TYPES.put("balance-memory", new Type.Percent());
         oneOf("placement-strategy", "default", "utilization", "minimal", "balanced");
@@ -231,6 +235,14 @@ final class ClusterOptionValidator {
                             IGNORED);
             }
             case Type.Count() -> checkCount(pair, subject, problems);
+            case Type.Factor() -> {
+                if (MemoryAttributes.overcommit(value).isEmpty())
+                    problems.warning(
+                            pair,
+                            subject + ": '" + value + "' is not a factor from 0.5 to 10",
+                            IGNORED,
+                            "Write for example 1.5 to let guests have 150 % of a host's memory.");
+            }
             case Type.Any() -> {}
         }
     }

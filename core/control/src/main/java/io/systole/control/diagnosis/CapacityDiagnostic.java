@@ -6,6 +6,8 @@ import io.systole.control.status.HostStatus;
 import io.systole.control.status.MemoryShortage;
 import io.systole.control.status.NextStep;
 import io.systole.control.status.PlacedResource;
+import io.systole.scheduler.hostfact.MemoryShortfall;
+import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.remedy.Fix;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,10 @@ final class CapacityDiagnostic {
     static void examine(DiagnosisContext cluster, Consumer<Finding> found) {
         List<HostStatus> hosts = cluster.status().hosts();
         List<PlacedResource> vms = cluster.status().vms();
+        if (cluster.snapshot().observe().memory().counts()) {
+            examineMeasured(cluster, found);
+            return;
+        }
         // If the scheduler counts memory, the simulated host losses cover this.
         if (MemoryShortage.isPrevented(cluster.snapshot()) || vms.isEmpty()) return;
         var needs = neededAttributes(cluster);
@@ -64,9 +70,30 @@ final class CapacityDiagnostic {
                     new Finding(
                             Finding.Severity.ADVICE,
                             "The cluster does not know how much memory its hosts have.",
-                            "After a host failure it may start more VMs on another host than fit there. Each VM needs a utilization, too; VirtualDomain sets hv_memory itself."
+                            "After a host failure it may start more VMs on another host than fit there. Under the policy continuity, systoled measures it. To declare it yourself, each VM needs a utilization, too; VirtualDomain sets hv_memory itself."
                                     + fixAdvice,
                             next));
+    }
+
+    /// The simulated losses show whether the VMs fit. If they don't, declared capacities are the way to choose which of them run.
+    private static void examineMeasured(DiagnosisContext cluster, Consumer<Finding> found) {
+        var overfilled = cluster.snapshot().observe().memory().overfilled();
+        overfilled.forEach((host, excess) ->
+                found.accept(
+                        new Finding(
+                                Finding.Severity.WARNING,
+                                "The VMs on %s may use %d MB more than it has for guests."
+                                        .formatted(host, excess),
+                                "If they do, guests are killed. " + MemoryShortfall.REMEDY)));
+        if (overfilled.isEmpty()
+                && cluster.audit().stream()
+                        .flatMap(it -> it.findings().stream())
+                        .anyMatch(it -> it.effect() == AuditFinding.Effect.OVERFILL))
+            found.accept(
+                    Finding.advice(
+                            "After a host failure, VMs start even where they don't fit.",
+                            "With declared capacities, those of the lowest priority would stay down instead.",
+                            NextStep.Known.CAPACITY_PLAN.with()));
     }
 
     /// Returns the names of the resources' utilization attributes. With a placement strategy, a host that lacks such an attribute

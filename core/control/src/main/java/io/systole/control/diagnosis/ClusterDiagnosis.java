@@ -32,6 +32,7 @@ public final class ClusterDiagnosis {
                     FalseAlarmDiagnostic::examine,
                     PrecheckDiagnostic::examine,
                     CapacityDiagnostic::examine,
+                    PlatformDiagnostic::examine,
                     LoadDiagnostic::examine,
                     InstallationDiagnostic::examine,
                     ConstraintDiagnostic::examine,

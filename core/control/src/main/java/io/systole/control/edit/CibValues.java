@@ -208,6 +208,16 @@ public final class CibValues {
                         .isPresent();
     }
 
+    public static Optional<String> transientAttribute(
+            Element document, NodeName host, String name) {
+        return nodeState(document, host).stream()
+                .flatMap(it -> it.children("transient_attributes"))
+                .flatMap(Element::selfAndDescendants)
+                .filter(it -> it.attribute("name", "").equals(name))
+                .flatMap(it -> it.attribute("value").stream())
+                .findFirst();
+    }
+
     // ---- Permanent node attributes.
 
     public static Optional<String> attribute(Element document, NodeName host, String name) {
@@ -276,7 +286,7 @@ public final class CibValues {
         return block.is("instance_attributes") && block.child("rule").isEmpty();
     }
 
-    private static Element changingNode(
+    public static Element changingNode(
             Element document, NodeName host, UnaryOperator<Element> change) {
         return changingSection(
                 document,

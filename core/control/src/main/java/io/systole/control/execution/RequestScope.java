@@ -5,6 +5,7 @@ import io.systole.control.edit.Drain;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.request.CancelShutdown;
 import io.systole.control.request.ChangePlan;
+import io.systole.control.request.DeclareCapacity;
 import io.systole.control.request.DependencyRequest;
 import io.systole.control.request.DrainHosts;
 import io.systole.control.request.Request;
@@ -39,7 +40,10 @@ public final class RequestScope {
             case ResourceRequest it -> resources.addAll(NameLookup.parts(document, it.resource()));
             case DependencyRequest it -> resources.addAll(it.resources());
             case VmRequest it -> resources.addAll(it.resources());
-            case RestoreConfiguration _, ShutDownCluster _, CancelShutdown _ -> {}
+            case RestoreConfiguration _,
+                    ShutDownCluster _,
+                    CancelShutdown _,
+                    DeclareCapacity _ -> {}
         }
     }
 

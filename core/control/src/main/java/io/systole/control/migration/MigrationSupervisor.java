@@ -52,6 +52,7 @@ public final class MigrationSupervisor {
     private final Set<String> ended = new HashSet<>();
 
     private final List<Yield> yields = new ArrayList<>();
+    private final PastMigrations past = new PastMigrations();
 
     /// Whether a migration is running on any online host.
     private boolean isAnyMigrating;
@@ -92,6 +93,10 @@ public final class MigrationSupervisor {
         return progress;
     }
 
+    public PastMigrations past() {
+        return past;
+    }
+
     /// Returns why the hypervisor can't be queried about a running migration, as of the last update.
     public Optional<String> problem() {
         return outgoingMigrations.values().stream()
@@ -109,6 +114,7 @@ public final class MigrationSupervisor {
     /// @param beginnings the CIBs in which migrations have begun since the last update
     private void follow(Snapshot now, List<Element> beginnings) {
         var histories = OperationHistories.of(now.document());
+        past.addFrom(histories);
         isAnyMigrating =
                 histories.migrations().stream()
                         .anyMatch(it ->

@@ -5,6 +5,8 @@ import io.systole.control.report.MissedPrecheck.Reason;
 import io.systole.control.report.VmFinding;
 import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,6 +36,8 @@ public final class PrecheckFormat {
             case PrecheckResult.Lacks(_, var kind, var subject) -> word(kind) + " " + subject;
             case PrecheckResult.Found(_, var kind, var subject) ->
                     ("found " + word(kind) + " " + subject).strip();
+            case PrecheckResult.Migrated(_, var at, var took) ->
+                    "migrated " + at.getEpochSecond() + " " + took.toMillis();
             case PrecheckResult.Autostarts(_, var file) -> "autostart " + file;
             case PrecheckResult.Unreachable(_, var target, var error) ->
                     "unreachable " + target + " " + error;
@@ -60,6 +64,14 @@ public final class PrecheckFormat {
         return switch (words[0]) {
             case "defines" ->
                     Optional.of(new PrecheckResult.Defined(resource, words[1], words[2].strip()));
+            case "migrated" ->
+                    finding.strip().matches("migrated \\d{1,12} \\d{1,12}")
+                            ? Optional.of(
+                                    new PrecheckResult.Migrated(
+                                            resource,
+                                            Instant.ofEpochSecond(Long.parseLong(words[1])),
+                                            Duration.ofMillis(Long.parseLong(words[2].strip()))))
+                            : Optional.empty();
             case "autostart" ->
                     Optional.of(
                             new PrecheckResult.Autostarts(

@@ -216,7 +216,10 @@ public final class PrecheckPolicy {
             List<PrecheckResult> atSource) {
         boolean isSource = source.equals(Optional.of(host));
         return switch (result) {
-            case PrecheckResult.Unchecked _, PrecheckResult.Autostarts _, PrecheckResult.Found _ ->
+            case PrecheckResult.Unchecked _,
+                    PrecheckResult.Migrated _,
+                    PrecheckResult.Autostarts _,
+                    PrecheckResult.Found _ ->
                     Optional.empty();
             // A migration connects from the source, so only that host's test counts.
             case PrecheckResult.Unreachable(var vm, var target, var error) ->

@@ -37,7 +37,7 @@ public record PrecheckReport(Instant at, long request, String boot, List<Prechec
     }
 
     /// Returns whether no connection test is pending, so that no further report follows for the same request.
-    boolean isFinal() {
+    public boolean isFinal() {
         return results.stream()
                 .noneMatch(it ->
                         it instanceof PrecheckResult.Unchecked(_, var reason, _, _)
@@ -81,6 +81,7 @@ public record PrecheckReport(Instant at, long request, String boot, List<Prechec
                         PrecheckResult.Autostarts _ ->
                         entries.add(result.resource() + " " + PrecheckFormat.finding(result));
                 case PrecheckResult.Unreachable _,
+                        PrecheckResult.Migrated _,
                         PrecheckResult.Unchecked _,
                         PrecheckResult.Found _ ->
                         shared.computeIfAbsent(

@@ -47,6 +47,8 @@ public record PrecheckReports(ReportAttributes attributes, Element document, Ins
             if (!(answer instanceof HostPrecheckStatus.Ended))
                 report.current().ifPresent(it -> bootIds.put(report.host().value(), it.boot()));
         }
+        var past = new PastMigrations();
+        results.values().forEach(past::addFrom);
         return new HostPrechecks(
                 PrecheckPolicy.problems(results, document),
                 bootIds,
@@ -55,7 +57,8 @@ public record PrecheckReports(ReportAttributes attributes, Element document, Ins
                         .toList(),
                 PrecheckPolicy.missed(answers),
                 PrecheckPolicy.autostarts(results),
-                VmFindings.reported(results, document));
+                VmFindings.reported(results, document),
+                past.millisByVm());
     }
 
     private boolean runsOurScheduler(NodeName host) {

@@ -4,6 +4,8 @@ import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.VmFinding;
 import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /// One result of a host's migration prechecks for a VM, which is one line of the host's report.
@@ -27,6 +29,9 @@ public sealed interface PrecheckResult {
 
     /// The host can't open the connection by which the VM would migrate to `target`.
     record Unreachable(String resource, NodeName target, String error) implements PrecheckResult {}
+
+    /// The latest successful migration of the VM, between any hosts. All hosts report it, so that it outlasts their reboots.
+    record Migrated(String resource, Instant at, Duration took) implements PrecheckResult {}
 
     /// The host could not run a precheck.
     ///

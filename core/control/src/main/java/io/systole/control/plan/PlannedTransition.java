@@ -1,5 +1,7 @@
 package io.systole.control.plan;
 
+import io.systole.control.migration.MigrationEstimate;
+import io.systole.control.migration.UsualDurations;
 import io.systole.control.plan.PlanReport.Manner;
 import io.systole.control.plan.PlanReport.PlannedOutage;
 import io.systole.control.plan.PlanReport.PlannedStep;
@@ -13,7 +15,6 @@ import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Fix;
-import io.systole.transition.Timetable;
 import io.systole.transition.Timetable.TimedStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,12 +33,11 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
             Schedule schedule,
             AdvisedImpact impact,
             Snapshot cluster,
+            MigrationEstimate migrations,
             Duration begins,
             Set<String> resources,
             Set<String> failing) {
-        var timetable =
-                Timetable.of(
-                        schedule.graph(), new UsualDurations(schedule)::of, _ -> Integer.MAX_VALUE);
+        var timetable = UsualDurations.timetable(schedule, migrations);
         var byResource = new LinkedHashMap<String, List<TimedStep>>();
         for (TimedStep step : timetable.steps())
             if (resources.contains(step.resource()))

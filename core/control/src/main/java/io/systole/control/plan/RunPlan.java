@@ -48,7 +48,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         Snapshot state = cluster.afterRunningWork().afterResyncs();
         for (NodeName host : hosts) {
             if (!turns.isEmpty())
-                state = afterTurn(turns.getLast().refill(), turns.getLast().host());
+                state = afterTurn(turns.getLast().refill(), turns.getLast().host(), hosts);
             ChangePlan drain =
                     ChangePlan.of(
                             state, Request.drain(host), /* reason= */ Optional.empty(), isForced);
@@ -68,7 +68,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         NodeName host = current.get();
         Snapshot back =
                 CibValues.isOnline(cluster.document(), host) ? cluster : cluster.withJoined(host);
-        return of(afterTurn(refill(back, host), host), hosts, isForced);
+        return of(afterTurn(refill(back, host), host, hosts), hosts, isForced);
     }
 
     /// Plans the undrain of a host, from the state in which its drain is complete.
@@ -79,9 +79,9 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
     }
 
     /// Returns the simulated state after a host's turn: its resources are back, and the rules that moved them are removed.
-    private static Snapshot afterTurn(ChangePlan refill, NodeName host) {
+    private static Snapshot afterTurn(ChangePlan refill, NodeName host, List<NodeName> hosts) {
         Snapshot refilled = refill.before().with(refill.changed()).atRest();
-        Element document = refilled.document();
+        Element document = MaintenanceRun.withDone(refilled.document(), hosts, host);
         for (String resource : Drain.ran(document, host))
             document = MigrationRule.end(document, resource);
         return refilled.with(Drain.endWithoutReturn(document, host))
@@ -119,6 +119,12 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                     turn.host()
                             + ": "
                             + new ChangePlanText(turn.drain()).render(display).stripTrailing());
+            lines.addAll(
+                    DrainForecast.cannotReturn(
+                            turn.refill().before(),
+                            turn.refill().schedule(),
+                            turn.host(),
+                            Drain.ran(turn.refill().before().document(), turn.host())));
             if (!turn.refill().outages().isEmpty())
                 lines.add(
                         "%s, when it is back: %s"
@@ -140,6 +146,13 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                 .flatMap(it -> new ChangePlanText(it.drain()).awaitedJobs())
                 .distinct()
                 .forEach(lines::add);
+        turns.stream()
+                .flatMap(it -> new ChangePlanText(it.drain()).capacityWarnings())
+                .distinct()
+                .forEach(lines::add);
+        DrainForecast.duration(
+                        turns.stream().flatMap(it -> Stream.of(it.drain(), it.refill())).toList())
+                .ifPresent(lines::add);
         var missed = turns.stream().flatMap(it -> it.drain().missedPrechecks().stream()).toList();
         MissedPrecheck.warnings(missed).forEach(it -> lines.add(it.sentence()));
         for (Turn turn : turns)

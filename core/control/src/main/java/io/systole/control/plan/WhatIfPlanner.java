@@ -7,6 +7,7 @@ import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ConfigurationDifference;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
+import io.systole.control.migration.MigrationEstimate;
 import io.systole.control.plan.PlanReport.Blocker;
 import io.systole.control.plan.PlanReport.Manner;
 import io.systole.control.plan.PlanReport.PlannedOutage;
@@ -180,7 +181,10 @@ final class WhatIfPlanner {
     private List<String> notes(ChangePlan firstPlan) {
         var text = new ChangePlanText(firstPlan);
         Stream<String> ofRequests = accepted.stream().flatMap(it -> text.notes(it).stream());
-        return Stream.concat(objections.stream(), ofRequests).distinct().toList();
+        return Stream.of(objections.stream(), ofRequests, text.capacityWarnings())
+                .flatMap(it -> it)
+                .distinct()
+                .toList();
     }
 
     /// Returns why requests would be refused, planning each after the earlier ones. Moves were judged in the constructor.
@@ -244,7 +248,13 @@ final class WhatIfPlanner {
         AdvisedImpact impact = impact(schedule, cluster);
         var transition =
                 PlannedTransition.of(
-                        schedule, impact, cluster, elapsed, unclonedPrimitives, failing);
+                        schedule,
+                        impact,
+                        cluster,
+                        MigrationEstimate.of(before),
+                        elapsed,
+                        unclonedPrimitives,
+                        failing);
         // A failure ends a transition. Steps that had not begun by then are planned again.
         for (PlannedStep step : transition.steps())
             steps.removeIf(old -> !old.fails() && replaces(step, old));

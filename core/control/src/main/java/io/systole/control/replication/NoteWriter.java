@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// Writes notes about VM definitions into the CIB, for [CopyRepairer] and [GuestFollower].
-final class NoteWriter {
+/// Writes notes about VMs into the CIB, for the tasks of a host's `systoled`.
+public final class NoteWriter {
     /// How often a change of the CIB is tried, because other hosts write their notes at the same time.
     private static final int ATTEMPTS = 10;
 
     private final NodeName host;
     private final CibStore cluster;
 
-    NoteWriter(NodeName host, CibStore cluster) {
+    public NoteWriter(NodeName host, CibStore cluster) {
         this.host = host;
         this.cluster = cluster;
     }
@@ -43,7 +43,7 @@ final class NoteWriter {
     /// Changes the CIB. A refused change is tried again if another writer has changed the configuration meanwhile.
     ///
     /// @param change returns its argument if nothing is to be changed
-    void change(UnaryOperator<Element> change) throws IOException {
+    public void change(UnaryOperator<Element> change) throws IOException {
         for (int attempt = 1; ; attempt++) {
             Element document = cluster.document();
             Element changed = change.apply(document);

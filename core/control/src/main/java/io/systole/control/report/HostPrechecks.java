@@ -14,20 +14,22 @@ import java.util.Optional;
 /// @param missed the prechecks that have not run, so that problems may be unknown
 /// @param autostarts the VMs that a host starts at boot, outside the cluster's control
 /// @param findings the risks in a VM's own definition, storage or state
+/// @param migrationMillis how long the latest migrations took, by VM
 public record HostPrechecks(
         List<MigrationProblem> problems,
         Map<String, String> boots,
         List<NodeName> schedulers,
         List<MissedPrecheck> missed,
         List<Autostart> autostarts,
-        List<VmFinding> findings) {
+        List<VmFinding> findings,
+        Map<String, Long> migrationMillis) {
     /// The value for a CIB without a live cluster.
     public static final HostPrechecks NONE = new HostPrechecks(List.of(), Map.of(), List.of());
 
     /// Creates a result without missed prechecks, autostarts and findings.
     public HostPrechecks(
             List<MigrationProblem> problems, Map<String, String> boots, List<NodeName> schedulers) {
-        this(problems, boots, schedulers, List.of(), List.of(), List.of());
+        this(problems, boots, schedulers, List.of(), List.of(), List.of(), Map.of());
     }
 
     /// Creates the result for reports that can't be read: the prechecks of all hosts and VMs count as missed.
@@ -40,7 +42,7 @@ public record HostPrechecks(
                         /* target= */ Optional.empty(),
                         error.replaceFirst("\\.$", ""));
         return new HostPrechecks(
-                List.of(), Map.of(), List.of(), List.of(all), List.of(), List.of());
+                List.of(), Map.of(), List.of(), List.of(all), List.of(), List.of(), Map.of());
     }
 
     public Optional<String> boot(NodeName host) {
@@ -52,7 +54,8 @@ public record HostPrechecks(
         var all = new ArrayList<>(missed);
         for (String host : boots.keySet())
             all.add(MissedPrecheck.of(MissedPrecheck.Reason.NOT_ASKED, new NodeName(host), error));
-        return new HostPrechecks(problems, boots, schedulers, all, autostarts, findings);
+        return new HostPrechecks(
+                problems, boots, schedulers, all, autostarts, findings, migrationMillis);
     }
 
     /// Returns whether the host's `systoled` has just ended, and is expected back. Its prechecks are then listed as missed.

@@ -3,6 +3,7 @@ package io.systole.control.report;
 import io.systole.cib.status.HostFact;
 import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
+import io.systole.scheduler.hostfact.MemoryShortfall;
 import java.util.Optional;
 
 /// A problem that a precheck has found for migrating a VM to a host, such as a missing disk or bridge.
@@ -25,7 +26,17 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
         UNREACHABLE,
         DEFINITION_OUTDATED,
         /// The host can't give the guest its saved TPM state or UEFI variables.
-        STATE_UNAVAILABLE
+        STATE_UNAVAILABLE,
+        CPU_VENDOR,
+        CPU_FEATURES,
+        MACHINE_TYPE,
+        /// The VM does not fit into the measured memory. The scheduler finds this, not a host.
+        MEMORY
+    }
+
+    public static MigrationProblem of(String resource, MemoryShortfall shortfall) {
+        return new MigrationProblem(
+                resource, shortfall.host(), Kind.MEMORY, shortfall.describe("there"));
     }
 
     public static MigrationProblem of(NodeName host, HostFact.Unfit fact) {
@@ -35,7 +46,7 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
 
     /// Returns whether the migration is certain to fail or to do harm.
     public boolean blocks() {
-        return asFact().isPresent();
+        return kind == Kind.MEMORY || asFact().isPresent();
     }
 
     /// Returns the host fact for the scheduler, if the problem blocks the migration.
@@ -46,11 +57,14 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                     OTHER_NAME,
                     FILE_MISSING,
                     BRIDGE_MISSING,
-                    STATE_UNAVAILABLE ->
+                    STATE_UNAVAILABLE,
+                    CPU_VENDOR,
+                    CPU_FEATURES,
+                    MACHINE_TYPE ->
                     Optional.of(
                             new HostFact.Unfit(
                                     resource, HostFact.Defect.valueOf(kind.name()), subject));
-            case DEFINITION_DIFFERS, BRIDGE_DOWN, UNREACHABLE -> Optional.empty();
+            case DEFINITION_DIFFERS, BRIDGE_DOWN, UNREACHABLE, MEMORY -> Optional.empty();
         };
     }
 
@@ -65,8 +79,12 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                                     OTHER_NAME,
                                     FILE_MISSING,
                                     BRIDGE_MISSING,
-                                    STATE_UNAVAILABLE ->
+                                    STATE_UNAVAILABLE,
+                                    CPU_VENDOR,
+                                    CPU_FEATURES,
+                                    MACHINE_TYPE ->
                                     asFact().orElseThrow().describe("there");
+                            case MEMORY -> subject;
                             case DEFINITION_DIFFERS ->
                                     "its definition there differs from that on %s"
                                             .formatted(subject);
@@ -89,6 +107,11 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                             .formatted(resource);
             case FILE_MISSING ->
                     "Make the file available on %s, or remove it from the VM.".formatted(host);
+            case MEMORY ->
+                    "Stop or move other VMs first, or raise the cluster option memory-overcommit if the guests use less than they may.";
+            case CPU_VENDOR, CPU_FEATURES ->
+                    "The guest might crash there. `systole doctor` shows how to make it fit all hosts.";
+            case MACHINE_TYPE -> "Upgrade QEMU on %s.".formatted(host);
             case BRIDGE_MISSING -> "Create the bridge on %s.".formatted(host);
             case STATE_UNAVAILABLE ->
                     "It is not started there either. Remove the cause; %s checks again within 30 s."

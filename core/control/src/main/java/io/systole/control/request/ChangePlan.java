@@ -162,10 +162,11 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         List<String> parts = NameLookup.parts(changed, resource);
         // Nothing is returned unless the changed CIB requests this move, and the target has defects
         // now. Defects that end with the running work, such as a backup, are left out.
-        boolean applies =
-                MigrationRule.target(changed, resource).equals(Optional.of(target))
-                        && !ForcedMigrations.obstacles(before, parts, List.of(target)).isEmpty();
-        return applies ? ForcedMigrations.obstacles(after(), parts, List.of(target)) : List.of();
+        if (!MigrationRule.target(changed, resource).equals(Optional.of(target))) return List.of();
+        var defects = new ArrayList<>(ForcedMigrations.lackOfMemory(schedule, parts, target));
+        if (!ForcedMigrations.obstacles(before, parts, List.of(target)).isEmpty())
+            defects.addAll(0, ForcedMigrations.obstacles(after(), parts, List.of(target)));
+        return defects;
     }
 
     public Verdict verdict() {

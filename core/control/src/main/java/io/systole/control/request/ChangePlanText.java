@@ -1,10 +1,13 @@
 package io.systole.control.request;
 
+import io.systole.control.report.HostPlatform;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedPrecheck;
 import io.systole.control.text.Display;
 import io.systole.control.text.ImpactText;
 import io.systole.control.text.WrappedText;
+import io.systole.model.NameList;
+import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.transfer.TransferMode;
 import io.systole.simulator.remedy.AdvisedImpact;
@@ -25,6 +28,7 @@ public record ChangePlanText(ChangePlan plan) {
         warningsBeside(request.defects(plan)).forEach(it -> notes.add(it.sentence()));
         postCopyWarnings().forEach(notes::add);
         awaitedJobs().forEach(notes::add);
+        capacityWarnings().forEach(notes::add);
         new GuestLosses(plan).warnings().forEach(notes::add);
         if (request.needsPrechecks())
             MissedPrecheck.warnings(plan.missedPrechecks()).forEach(it -> notes.add(it.sentence()));
@@ -46,6 +50,50 @@ public record ChangePlanText(ChangePlan plan) {
     /// Returns a note for each migration that has to wait for a backup or a block job.
     public Stream<String> awaitedJobs() {
         return new AwaitedDiskJobs(plan).notes();
+    }
+
+    /// Returns a warning for each host that the plan overfills or that is incompatible with its new guest, and for the hosts that have not reported what they offer.
+    public Stream<String> capacityWarnings() {
+        var warnings = new ArrayList<String>();
+        plan.schedule()
+                .overfills()
+                .forEach(it ->
+                        warnings.add(
+                                MemoryShortfall.describeOverfills(List.of(it))
+                                        + ". Guests may then be killed, or fail to start there."));
+        var live = plan.impact().live();
+        for (var move : live)
+            for (var defect :
+                    plan.before()
+                            .observe()
+                            .unfitTargets(move.resource())
+                            .getOrDefault(move.to(), List.of()))
+                if (defect.defect().endsWithBoot())
+                    warnings.add(
+                            "%s migrates to %s although %s."
+                                    .formatted(
+                                            move.resource(), move.to(), defect.describe("there")));
+        var unmeasured =
+                plan.before().observe().memory().unchecked().stream()
+                        .filter(host -> live.stream().anyMatch(it -> it.to().equals(host)))
+                        .toList();
+        if (!unmeasured.isEmpty())
+            warnings.add(
+                    "The memory of %s was not checked: there is no report of it."
+                            .formatted(NameList.and(unmeasured)));
+        var platforms = HostPlatform.all(plan.before().document());
+        var unknown =
+                live.stream()
+                        .flatMap(it -> Stream.of(it.from(), it.to()))
+                        .distinct()
+                        .filter(it ->
+                                !platforms.getOrDefault(it, HostPlatform.UNKNOWN).knowsProcessor())
+                        .toList();
+        if (!platforms.isEmpty() && !unknown.isEmpty())
+            warnings.add(
+                    "The processor of %s was not compared: there is no report of it."
+                            .formatted(NameList.and(unknown)));
+        return warnings.stream();
     }
 
     public Stream<String> postCopyWarnings() {

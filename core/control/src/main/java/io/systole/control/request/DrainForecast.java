@@ -5,18 +5,25 @@ import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
 import io.systole.control.edit.PlacementPin;
+import io.systole.control.migration.MigrationEstimate;
+import io.systole.control.migration.UsualDurations;
 import io.systole.control.quorum.ShutdownSafety;
+import io.systole.control.report.MigrationProblem;
 import io.systole.control.status.CommandAdvice;
 import io.systole.control.text.HostStateText;
+import io.systole.control.text.NameLookup;
 import io.systole.control.text.ShutdownText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.ForcedMigrations;
 import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.storage.Replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Predicts the outcome of a drain or an undrain, and reports the progress of a drain.
 public final class DrainForecast {
@@ -45,6 +52,40 @@ public final class DrainForecast {
                     && !blocked.awaitsMigration())
                 obstacles.add(HostStateText.blocked(host, blocked));
         return obstacles.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", obstacles));
+    }
+
+    /// Returns how long these plans take one after the other, as a sentence; empty unless VMs of a measured size migrate.
+    public static Optional<String> duration(List<ChangePlan> plans) {
+        if (plans.stream()
+                .noneMatch(plan ->
+                        plan.impact().live().stream()
+                                .anyMatch(it ->
+                                        plan.before()
+                                                .observe()
+                                                .memory()
+                                                .size(it.resource())
+                                                .isPresent()))) return Optional.empty();
+        var estimate = MigrationEstimate.of(plans.getFirst().before());
+        long seconds =
+                plans.stream()
+                        .mapToLong(it ->
+                                UsualDurations.timetable(it.schedule(), estimate)
+                                        .takes()
+                                        .toSeconds())
+                        .sum();
+        String time = seconds < 180 ? seconds + " s" : Math.round(seconds / 60.0) + " min";
+        return Optional.of(
+                switch (estimate.sampleCount()) {
+                    case 0 ->
+                            "The moves take about %s at an assumed %d MB/s: no migration has been timed yet."
+                                    .formatted(time, MigrationEstimate.ASSUMED_SPEED);
+                    case 1 ->
+                            "The moves take about %s, judging by one earlier migration."
+                                    .formatted(time);
+                    default ->
+                            "The moves take about %s, judging by %d earlier migrations."
+                                    .formatted(time, estimate.sampleCount());
+                });
     }
 
     /// Returns a note for each host that can't be shut down when it is empty.
@@ -78,13 +119,7 @@ public final class DrainForecast {
                         || plan.leaves(resource, places.getFirst())) continue;
                 var defects = plan.defectsOfMove(resource, host);
                 if (!defects.isEmpty()) {
-                    notes.add(
-                            "%s is left on %s. %s %s"
-                                    .formatted(
-                                            resource,
-                                            places.getFirst(),
-                                            defects.getFirst().sentence(),
-                                            defects.getFirst().advice()));
+                    notes.add(leftOn(resource, places.getFirst(), defects.getFirst()));
                     continue;
                 }
                 // The move back is requested, but is not part of the first transition. It may
@@ -110,6 +145,28 @@ public final class DrainForecast {
                                                         resource)));
             }
         return notes;
+    }
+
+    /// Returns a sentence for each of these resources that a defect or a lack of memory keeps from returning to the host.
+    public static List<String> cannotReturn(
+            Snapshot cluster, Schedule plan, NodeName host, List<String> resources) {
+        var notes = new ArrayList<String>();
+        for (String resource : resources) {
+            List<String> parts = NameLookup.parts(cluster.document(), resource);
+            Stream.concat(
+                            ForcedMigrations.obstacles(cluster, parts, List.of(host)).stream(),
+                            ForcedMigrations.lackOfMemory(plan, parts, host).stream())
+                    .findFirst()
+                    .ifPresent(problem ->
+                            ActiveOnHost.hosts(cluster.document(), resource)
+                                    .forEach(place -> notes.add(leftOn(resource, place, problem))));
+        }
+        return notes;
+    }
+
+    private static String leftOn(String resource, NodeName place, MigrationProblem problem) {
+        return "%s is left on %s. %s %s"
+                .formatted(resource, place, problem.sentence(), problem.advice());
     }
 
     /// Returns the progress of a drain. It counts as blocked only when no host is still emptying, or may yet become empty

@@ -5,6 +5,7 @@ import io.systole.control.edit.Drain;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.text.HostStateText;
 import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ForcedMigrations;
 import io.systole.model.Behavior;
 import io.systole.model.NameList;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The request of `systole drain`, which empties hosts.
 ///
@@ -50,7 +52,7 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
 
     @Override
     public List<MigrationProblem> defects(ChangePlan plan) {
-        return ForcedMigrations.ofDrain(plan.after(), plan.impact().stays(), hosts);
+        return ForcedMigrations.ofDrain(plan.after(), plan.schedule(), hosts);
     }
 
     /// With `--force` a drain may be repeated, so that a stuck drain can still be forced.
@@ -96,7 +98,16 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
     public List<String> notes(ChangePlan plan) {
         if (plan.after().observe().isAllOnStandby())
             return plan.impact().stays().isEmpty() ? List.of(WHOLE_CLUSTER) : List.of();
-        return DrainForecast.quorum(plan, hosts);
+        return Stream.concat(
+                        DrainForecast.duration(List.of(plan)).stream(),
+                        DrainForecast.quorum(plan, hosts).stream())
+                .toList();
+    }
+
+    @Override
+    public Element in(Snapshot cluster) {
+        return ForcedMigrations.keepingOvercommit(
+                cluster, in(cluster.document(), cluster.now()), hosts);
     }
 
     /// Begins the drains. Repeating a drain keeps its record, and lets the VMs with a cancelled migration leave after all.

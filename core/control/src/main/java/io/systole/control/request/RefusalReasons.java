@@ -13,6 +13,7 @@ import io.systole.model.NodeName;
 import io.systole.scheduler.explain.WhyNot;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,8 +24,17 @@ final class RefusalReasons {
 
     /// Returns the refusal for problems that the prechecks have found.
     static String ofDefects(List<MigrationProblem> defects) {
-        return defects.stream()
-                        .map(it -> it.sentence() + " " + it.advice() + "\n")
+        var byAdvice =
+                defects.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        MigrationProblem::advice,
+                                        LinkedHashMap::new,
+                                        Collectors.mapping(
+                                                MigrationProblem::sentence,
+                                                Collectors.joining("\n"))));
+        return byAdvice.entrySet().stream()
+                        .map(it -> it.getValue() + " " + it.getKey() + "\n")
                         .collect(Collectors.joining())
                 + "To migrate anyway, add --force.";
     }

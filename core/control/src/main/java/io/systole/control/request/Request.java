@@ -26,7 +26,8 @@ public sealed interface Request
                 VmRequest,
                 RestoreConfiguration,
                 ShutDownCluster,
-                CancelShutdown {
+                CancelShutdown,
+                DeclareCapacity {
     /// Returns the CIB with the requested change.
     Element in(Element document, Instant now);
 

@@ -1,6 +1,7 @@
 package io.systole.control.status;
 
 import io.systole.model.NodeName;
+import io.systole.scheduler.hostfact.MemoryShortfall;
 import java.util.List;
 
 /// The predicted outcome of losing one host now. [HostLosses] computes it.
@@ -27,6 +28,9 @@ sealed interface HostLoss {
 
     /// The `resources` would be left without a promoted instance.
     record NoPrimary(NodeName host, List<String> resources) implements HostLoss {}
+
+    /// All VMs would start, but some on hosts whose measured memory is too small.
+    record LacksMemory(NodeName host, List<MemoryShortfall> overfills) implements HostLoss {}
 
     /// The host's VMs need `wanted` MB, but the other hosts have only `free` MB.
     record Overfilled(NodeName host, long wanted, long free) implements HostLoss {}

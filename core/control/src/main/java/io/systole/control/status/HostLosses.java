@@ -9,7 +9,9 @@ import io.systole.control.quorum.Votes;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.FenceDevices;
 import io.systole.control.view.Snapshot;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
 import io.systole.simulator.audit.EventImpact.Unpromoted;
 import io.systole.simulator.audit.LossSimulation;
 import io.systole.simulator.audit.LossSimulation.Reach;
@@ -85,7 +87,9 @@ final class HostLosses {
                                 .orElseGet(() ->
                                         simulated.contains(host)
                                                 ? simulate(host)
-                                                : new HostLoss.Untried(host)))
+                                                : shortage(host)
+                                                        .orElseGet(
+                                                                () -> new HostLoss.Untried(host))))
                 .toList();
     }
 
@@ -97,6 +101,11 @@ final class HostLosses {
                     "whether the quorum would hold, because Corosync has not reported its votes");
         else if (online.stream().anyMatch(host -> votes.without(List.of(host)).isTie()))
             unknown.add("whether the quorum would hold, because auto_tie_breaker decides");
+        List<NodeName> unmeasured = snapshot.observe().memory().unchecked();
+        if (!unmeasured.isEmpty())
+            unknown.add(
+                    "whether the memory of %s would suffice, because there is no report of it"
+                            .formatted(NameList.and(unmeasured)));
         List<String> withoutHostList = FenceDevices.withoutHostList(snapshot.document());
         // A host seems fenceable, but no fencing has proven that, and none of its devices lists the
         // hosts that it reaches.
@@ -139,11 +148,14 @@ final class HostLosses {
                 .flatMap(it -> it.trouble().stream())
                 .findFirst()
                 .<HostLoss>map(trouble -> new HostLoss.NotFenced(host, trouble))
-                .or(() ->
-                        shortages.stream()
-                                .filter(it -> it.host().equals(host))
-                                .findFirst()
-                                .map(it -> new HostLoss.Overfilled(host, it.wanted(), it.free())));
+                .or(() -> shortage(host).filter(_ -> !snapshot.observe().memory().counts()));
+    }
+
+    private Optional<HostLoss> shortage(NodeName host) {
+        return shortages.stream()
+                .filter(it -> it.host().equals(host))
+                .findFirst()
+                .map(it -> new HostLoss.Overfilled(host, it.wanted(), it.free()));
     }
 
     private HostLoss simulate(NodeName host) {
@@ -153,20 +165,18 @@ final class HostLosses {
                 isSettled && running.size() * online.size() <= MAX_SIMULATED
                         ? Reach.UNTIL_AT_REST
                         : Reach.FIRST_TRANSITION;
-        var simulation =
-                LossSimulation.of(
-                        host,
-                        beforeLoss(host, reach).scheduleWithout(host),
-                        snapshot.observe(),
-                        promoted,
-                        reach);
+        Schedule plan = beforeLoss(host, reach).scheduleWithout(host);
+        var simulation = LossSimulation.of(host, plan, snapshot.observe(), promoted, reach);
         var lost = new HashSet<>(simulation.down());
         // As a last resort, the scheduler starts a VM on an unfit host, which lacks its disk or
         // bridge. That start would fail, so the VM counts as lost.
         for (var outage : simulation.outages())
-            if (outage.to()
-                    .filter(snapshot.observe().unfitTargets(outage.resource())::containsKey)
-                    .isPresent()) lost.add(outage.resource());
+            if (outage
+                    .to()
+                    .map(snapshot.observe().unfitTargets(outage.resource())::get)
+                    .orElse(List.of())
+                    .stream()
+                    .anyMatch(it -> !it.defect().endsWithBoot())) lost.add(outage.resource());
         lost.remove(host.value()); // The connection to a remote node.
         List<String> down =
                 running.stream().map(PlacedResource::id).filter(lost::contains).toList();
@@ -178,6 +188,7 @@ final class HostLosses {
             return simulation.displaced().containsAll(down)
                     ? new HostLoss.GiveWay(host, down)
                     : new HostLoss.StayDown(host, down);
+        if (!plan.overfills().isEmpty()) return new HostLoss.LacksMemory(host, plan.overfills());
         return simulation.unpromoted().isEmpty()
                 ? new HostLoss.Survived(host)
                 : new HostLoss.NoPrimary(

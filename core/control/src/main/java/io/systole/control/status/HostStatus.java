@@ -72,7 +72,16 @@ public record HostStatus(
     public static List<HostStatus> of(ClusterView view) {
         var nodes = view.snapshot().cib().configuration().nodes();
         return view.snapshot().hosts().stream()
-                .map(host -> of(view, host, Memory.of(nodes, host)))
+                .map(host ->
+                        of(
+                                view,
+                                host,
+                                view.snapshot()
+                                        .observe()
+                                        .memory()
+                                        .capacity(host)
+                                        .map(OptionalLong::of)
+                                        .orElseGet(() -> Memory.of(nodes, host))))
                 .toList();
     }
 

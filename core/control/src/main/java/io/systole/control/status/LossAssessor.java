@@ -16,6 +16,7 @@ import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.RunOptions;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
+import io.systole.scheduler.hostfact.MemoryShortfall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -153,6 +154,12 @@ final class LossAssessor {
                             missing,
                             "no instance of %s could be promoted".formatted(NameList.and(names)),
                             ProtectionAssessor.why(names));
+            case HostLoss.LacksMemory(var host, var overfills) ->
+                    ifLost(
+                            host,
+                            missing,
+                            MemoryShortfall.describeOverfills(overfills),
+                            MemoryShortfall.REMEDY);
             case HostLoss.Overfilled(var host, var wanted, var free) ->
                     ifLost(
                             host,

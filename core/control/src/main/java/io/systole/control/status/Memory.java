@@ -3,9 +3,11 @@ package io.systole.control.status;
 import io.systole.cib.config.NameValue;
 import io.systole.cib.config.NameValueBlock;
 import io.systole.cib.config.NodeDefinition;
+import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.model.LenientParser;
 import io.systole.model.MemoryAttributes;
 import io.systole.model.NodeName;
+import io.systole.scheduler.observe.ObservedMemory;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -20,6 +22,14 @@ final class Memory {
                 .findFirst()
                 .map(node -> in(node.utilization()))
                 .orElseGet(OptionalLong::empty);
+    }
+
+    /// Prefers the measured size, where that counts.
+    static OptionalLong of(PrimitiveDefinition resource, ObservedMemory measured) {
+        return measured.size(resource.id())
+                .filter(_ -> measured.counts())
+                .map(OptionalLong::of)
+                .orElseGet(() -> in(resource.utilization()));
     }
 
     static OptionalLong in(List<NameValueBlock> utilization) {

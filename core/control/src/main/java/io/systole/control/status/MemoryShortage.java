@@ -6,16 +6,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 
-/// A host whose VMs would not fit on the other hosts if it were lost. This is only reported if the scheduler does not count
-/// memory. Sizes are in MB.
+/// A host whose VMs would not fit on the other hosts if it were lost. It compares only sums, for hosts whose loss is
+/// not simulated with their memory. Sizes are in MB.
 ///
 /// @param wanted the memory of the host's VMs
 /// @param free the free memory of all other hosts that are in service
 public record MemoryShortage(NodeName host, long wanted, long free) {
 
-    /// Whether the scheduler itself keeps hosts from being overfilled.
+    /// Whether declared capacities keep hosts from being overfilled.
     public static boolean isPrevented(Snapshot cluster) {
-        return cluster.observe().countsCapacity();
+        return cluster.observe().countsCapacity() && !cluster.observe().memory().counts();
     }
 
     public static boolean isKnown(List<HostStatus> hosts, List<PlacedResource> vms) {

@@ -28,6 +28,7 @@ public final class NextStep {
         WHY_NOT("systole why-not {0} {1}"),
         AUDIT("cibadmin --query | systole audit -"),
         BALANCE_PLAN("systole balance --plan"),
+        CAPACITY_PLAN("systole declare-capacity --plan"),
         DRAIN_PLAN("systole drain {0} --plan"),
         SHUTDOWN_PLAN("systole shutdown --plan"),
         CANCEL_SHUTDOWN("systole shutdown --cancel"),

@@ -197,7 +197,7 @@ final class PlacedResources {
                         host,
                         hosts,
                         home,
-                        Memory.in(primitive.utilization()),
+                        Memory.of(primitive, view.snapshot().observe().memory()),
                         /* since= */ host.flatMap(it -> past.arrival(id, it)),
                         group,
                         migration,

@@ -75,6 +75,8 @@ public record AuditProblem(List<AuditFinding> findings) {
                             + subject
                             + (isOne ? " has" : " have")
                             + " no promoted instance (no primary).";
+            case OVERFILL ->
+                    condition + subject + (isOne ? " overfills" : " overfill") + " another host.";
             case RESTART ->
                     condition
                             + subject

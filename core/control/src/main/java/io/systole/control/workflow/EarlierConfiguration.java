@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.IncompatibleHosts;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.edit.ResourceRelease;
@@ -31,9 +32,14 @@ public final class EarlierConfiguration {
                     "systole-run",
                     ClusterShutdown.ATTRIBUTE);
 
-    /// The meta-attributes that record changes of a VM's definition, beside its [DefinitionNotes].
-    private static final List<String> DEFINITION_CHANGES =
-            List.of("systole-edited", "definition-edited", "disks-followed");
+    /// The meta-attributes that describe a VM's definition or its running guest, beside its [DefinitionNotes].
+    private static final List<String> VM_NOTES =
+            List.of(
+                    "systole-edited",
+                    "definition-edited",
+                    "disks-followed",
+                    IncompatibleHosts.ATTRIBUTE,
+                    IncompatibleHosts.UNUSED_FEATURES);
 
     private static final String EXCHANGE = "systole-exchange";
 
@@ -76,14 +82,13 @@ public final class EarlierConfiguration {
         Stream.of(changed, present)
                 .flatMap(ResourceSettings::all)
                 .filter(vm ->
-                        DEFINITION_CHANGES.stream()
+                        VM_NOTES.stream()
                                 .anyMatch(name -> ResourceSettings.value(vm, name).isPresent()))
                 .forEach(vm -> noted.add(vm.id()));
         noted.retainAll(ResourceSettings.ids(present));
         for (String vm : noted) {
             changed = DefinitionNotes.of(present, vm).in(changed, vm);
-            for (String name : DEFINITION_CHANGES)
-                changed = withPresentSetting(changed, present, vm, name);
+            for (String name : VM_NOTES) changed = withPresentSetting(changed, present, vm, name);
         }
         return changed;
     }

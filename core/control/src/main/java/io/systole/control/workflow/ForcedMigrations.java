@@ -8,18 +8,19 @@ import io.systole.control.report.MigrationProblem;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.hostfact.UnfitHosts;
 import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.HeldResource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Records `--force` in a node attribute of the source host. The attribute lists the VMs that may migrate even to a target that
-/// has reported a defect, such as a missing disk. It is removed when the requests to move these VMs have ended.
+/// has reported a defect, such as a missing disk, or that lacks the memory. It is removed when the requests to move these VMs have ended.
 public final class ForcedMigrations {
     private ForcedMigrations() {}
 
@@ -41,32 +42,99 @@ public final class ForcedMigrations {
 
     /// Returns the defects of other hosts that may keep VMs on the drained `hosts`.
     ///
-    /// @param stays the resources that the drain's plan holds where they run
+    /// @param plan the plan for `draining`
     public static List<MigrationProblem> ofDrain(
-            Snapshot draining, List<HeldResource> stays, List<NodeName> hosts) {
+            Snapshot draining, Schedule plan, List<NodeName> hosts) {
+        var problems = new ArrayList<MigrationProblem>();
+        plan.heldForMemory(hosts)
+                .forEach(it -> problems.add(MigrationProblem.of(it.vms().getFirst(), it)));
+        // Such a VM has a fit target, so `--force` must not open the unfit ones.
+        var tooLarge = problems.stream().map(MigrationProblem::resource).toList();
         var held =
-                stays.stream()
-                        .filter(it -> hosts.contains(it.node()))
+                plan.heldResources().stream()
+                        .filter(it ->
+                                hosts.contains(it.node()) && !tooLarge.contains(it.resource()))
                         .map(HeldResource::resource)
                         .toList();
-        return obstacles(draining, held, /* targets= */ List.of());
+        problems.addAll(obstacles(draining, held, /* targets= */ List.of()));
+        return problems;
+    }
+
+    /// Returns the lack of memory that keeps these VMs, which move together, off the target.
+    public static List<MigrationProblem> lackOfMemory(
+            Schedule plan, List<String> vms, NodeName target) {
+        return vms.stream()
+                .flatMap(vm -> plan.lackOfMemory(vm, target).stream())
+                .limit(1)
+                .flatMap(it -> it.vms().stream().map(vm -> MigrationProblem.of(vm, it)))
+                .toList();
     }
 
     /// Returns the CIB in which these problems are overridden.
     public static Element overriding(Snapshot cluster, List<MigrationProblem> problems) {
-        return withForcedVms(
+        var defective = new HashSet<String>();
+        var tooLarge = new HashSet<String>();
+        problems.forEach(it ->
+                (it.kind() == MigrationProblem.Kind.MEMORY ? tooLarge : defective)
+                        .add(it.resource()));
+        // In a drain, a forced VM may take the memory that was meant for another.
+        for (NodeName host : cluster.clusterNodes()) {
+            List<String> there = cluster.observe().runningOn(host);
+            if (Drain.isOn(cluster.document(), host)
+                    && there.stream()
+                            .anyMatch(it -> tooLarge.contains(it) || defective.contains(it)))
+                tooLarge.addAll(there);
+        }
+        return listed(
+                listed(cluster.document(), cluster, defective, ""),
                 cluster,
-                problems.stream().map(MigrationProblem::resource).collect(Collectors.toSet()));
+                measured(cluster, tooLarge),
+                UnfitHosts.ONLY_MEMORY);
+    }
+
+    /// Lets the drains in `changed` overfill other hosts if the cluster is overcommitted by choice: some host is overfilled, although
+    /// none is missing or drained.
+    public static Element keepingOvercommit(
+            Snapshot before, Element changed, List<NodeName> drained) {
+        boolean isByChoice =
+                !before.observe().memory().overfilled().isEmpty()
+                        && before.clusterNodes().stream()
+                                .allMatch(it ->
+                                        CibValues.isOnline(before.document(), it)
+                                                && !Drain.isOn(before.document(), it));
+        return isByChoice
+                ? listed(
+                        changed,
+                        before,
+                        measured(
+                                before,
+                                drained.stream()
+                                        .flatMap(it -> before.observe().runningOn(it).stream())
+                                        .toList()),
+                        UnfitHosts.ONLY_MEMORY)
+                : changed;
+    }
+
+    private static List<String> measured(Snapshot cluster, Collection<String> resources) {
+        var memory = cluster.observe().memory();
+        return resources.stream()
+                .filter(it -> memory.counts() && memory.size(it).isPresent())
+                .toList();
     }
 
     /// Returns the CIB in which each of these VMs is listed as forced on the host where it runs.
     public static Element withForcedVms(Snapshot cluster, Collection<String> vms) {
-        Element document = cluster.document();
+        return listed(cluster.document(), cluster, vms, "");
+    }
+
+    private static Element listed(
+            Element basis, Snapshot cluster, Collection<String> vms, String suffix) {
+        Element document = basis;
         for (PrimitiveState vm : cluster.observe().primitives())
             if (vms.contains(vm.id()))
                 for (NodeName host : vm.nodes()) {
                     var all = new LinkedHashSet<>(forcedVms(document, host));
-                    all.add(vm.id());
+                    all.add(vm.id() + suffix);
                     document = withForcedList(document, host, all);
                 }
         return document;
@@ -93,7 +161,13 @@ public final class ForcedMigrations {
         for (NodeName host : view.snapshot().clusterNodes()) {
             List<String> vms = forcedVms(changed, host);
             if (!vms.isEmpty()
-                    && vms.stream().noneMatch(it -> isAskedToLeave(view, changed, it, host)))
+                    && vms.stream()
+                            .noneMatch(it ->
+                                    isAskedToLeave(
+                                            view,
+                                            changed,
+                                            it.replace(UnfitHosts.ONLY_MEMORY, ""),
+                                            host)))
                 document =
                         CibValues.withoutAttributeAndEmptyBlock(document, host, UnfitHosts.FORCED);
         }

@@ -222,6 +222,14 @@ public final class MaintenanceRun {
         return changed;
     }
 
+    /// For a forecast, returns the CIB in which the host is done. A run over `hosts` is begun unless one is under way.
+    public static Element withDone(Element document, List<NodeName> hosts, NodeName host) {
+        return withState(
+                remaining(document).isEmpty() ? begin(document, hosts) : document,
+                host,
+                State.DONE);
+    }
+
     /// Excludes the resource from being moved back at the end of the run.
     public static Element withoutReturn(Element document, String resource) {
         Element changed = document;
@@ -355,15 +363,18 @@ public final class MaintenanceRun {
 
     /// Drains the host. If that would interrupt resources without consent, it pauses the run instead.
     private static Element beginTurn(Snapshot cluster, NodeName host) {
-        Element drained = Drain.begin(cluster.document(), host, cluster.now());
+        Element drained =
+                ForcedMigrations.keepingOvercommit(
+                        cluster,
+                        Drain.begin(cluster.document(), host, cluster.now()),
+                        List.of(host));
         // With --force, the VMs may migrate even to hosts that have reported a defect.
         if (RunOptions.isForced(drained)) {
             Snapshot draining = cluster.with(drained);
             drained =
                     ForcedMigrations.overriding(
                             draining,
-                            ForcedMigrations.ofDrain(
-                                    draining, draining.schedule().heldResources(), List.of(host)));
+                            ForcedMigrations.ofDrain(draining, draining.schedule(), List.of(host)));
         }
         String unaccepted = String.join(",", RunOptions.unaccepted(cluster, host, drained));
         return unaccepted.isEmpty()

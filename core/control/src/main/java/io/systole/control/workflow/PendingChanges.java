@@ -87,10 +87,14 @@ public final class PendingChanges {
         return Optional.empty();
     }
 
-    /// Whether the target reports a defect, such as a missing disk, that makes the move impossible.
+    /// Whether the target reports a defect, such as a missing disk, or lacks the memory.
     private static boolean isUnfit(ClusterView view, String resource, NodeName target) {
         List<String> parts = ResourceSettings.primitives(view.document(), resource);
-        return !ForcedMigrations.obstacles(view.snapshot(), parts, List.of(target)).isEmpty();
+        return !ForcedMigrations.obstacles(view.snapshot(), parts, List.of(target)).isEmpty()
+                || (view.isSettled()
+                        && view.snapshot().observe().memory().counts()
+                        && !ForcedMigrations.lackOfMemory(view.snapshot().schedule(), parts, target)
+                                .isEmpty());
     }
 
     /// Whether the move has finally failed. `systole migrate` gets one attempt; a return after a drain gets `migration-attempts`.

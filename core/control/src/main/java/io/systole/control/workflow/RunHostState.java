@@ -6,6 +6,7 @@ import io.systole.control.workflow.MaintenanceRun.State;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.scheduler.transfer.DrainNote;
+import io.systole.scheduler.transfer.RunProgress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 /// @param words    the remarks after the state, each `NAME` or `NAME=VALUE`, such as `failed` and `boot=4f9c`
 /// @param ran      the resources that ran on the host when the run began, and are to be moved back at its end
 record RunHostState(int position, State state, List<String> words, List<String> ran) {
-    private static final String ATTRIBUTE = "systole-run";
+    private static final String ATTRIBUTE = RunProgress.ATTRIBUTE;
 
     static Optional<RunHostState> of(Element document, NodeName host) {
         String text = CibValues.attribute(document, host, ATTRIBUTE).orElse("");

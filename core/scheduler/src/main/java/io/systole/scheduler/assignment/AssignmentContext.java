@@ -1,6 +1,7 @@
 package io.systole.scheduler.assignment;
 
 import io.systole.model.Role;
+import io.systole.scheduler.capacity.MemoryPacking;
 import io.systole.scheduler.colocation.ColocationScores;
 import io.systole.scheduler.colocation.DependentPreferences;
 import io.systole.scheduler.colocation.Influence;
@@ -18,7 +19,10 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.ScoreTables;
 import io.systole.scheduler.promotion.PromotionScores;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.transfer.RunProgress;
 import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Holds the state that the assigners of primitives, groups, clones and bundles share, and dispatches a resource to the right
@@ -39,10 +43,13 @@ final class AssignmentContext {
     /// Whether any host has reported that it can't run some VM. If none has, the search for a better host is skipped.
     final boolean hasUnfitHosts;
 
+    final List<Node> finishedHosts;
+
     /// The indexes of the clones for which [#beginRoleChoice] was called.
     private final BitSet choosingRoles = new BitSet();
 
     final Rebalancing rebalancing;
+    final MemoryPreference memory;
     final PreferenceOnlyMoves preferenceOnlyMoves;
     private final PrimitiveAssigner primitives;
     private final GroupAssigner groups;
@@ -50,7 +57,11 @@ final class AssignmentContext {
     private final BundleAssigner bundles;
 
     AssignmentContext(
-            Inventory inventory, Situation situation, Constraints constraints, ScoreTables scores) {
+            Inventory inventory,
+            Situation situation,
+            Constraints constraints,
+            ScoreTables scores,
+            Map<MemoryPacking.Item, Node> packing) {
         this.inventory = inventory;
         this.situation = situation;
         this.constraints = constraints;
@@ -59,6 +70,8 @@ final class AssignmentContext {
                         .anyMatch(it -> !situation.of(it).unfit().defects().isEmpty());
         this.builder = new AssignmentBuilder(inventory, situation, constraints, scores);
         this.rebalancing = new Rebalancing(inventory, situation, constraints);
+        this.memory = new MemoryPreference(this, scores.holds(), packing);
+        this.finishedHosts = RunProgress.finishedHosts(inventory);
         this.partners = constraints.partners(new Progress());
         this.preferenceOnlyMoves = new PreferenceOnlyMoves(this);
         this.influence = new Influence(builder);

@@ -19,9 +19,12 @@ import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.placement.ScoreLine;
 import io.systole.scheduler.placement.Utilization;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /// Places one primitive: applies its colocations, then takes the best node.
 ///
@@ -170,10 +173,12 @@ final class PrimitiveAssigner {
         if (!builder.isUnassigned(primitive)) return;
         var target = wanted.or(capacity::recommended);
         bestNode(primitive, builder.scores(primitive), target)
+                .map(node -> preferFinished(primitive, node))
                 .map(node -> preferRoom(primitive, node))
                 .map(node -> preferFit(primitive, node))
                 .filter(node -> isAcceptable(primitive, node))
                 .map(node -> context.preferenceOnlyMoves.choose(primitive, node))
+                .map(node -> preferMemory(primitive, node))
                 .ifPresentOrElse(
                         node -> builder.place(primitive, node),
                         () -> placeWithoutCandidate(primitive, mode));
@@ -261,13 +266,11 @@ final class PrimitiveAssigner {
                 || fitsBesideResidents(primitive, best)
                 || !needOfAll(primitive).equals(builder.need(primitive))) return best;
         NodeScores located = builder.initialScores(primitive);
-        NodeScores scores = builder.scores(primitive).copy();
-        for (Node node : scores.nodes())
-            if (located.of(node).compareTo(located.of(best)) < 0
-                    || !fitsBesideResidents(primitive, node))
-                scores.ban(node, Cause.CAPACITY, /* detail= */ "");
-        return bestNode(primitive, scores, /* wanted= */ Optional.empty())
-                .filter(node -> !scores.of(node).isNegative() && isAcceptable(primitive, node))
+        return bestAmong(
+                        primitive,
+                        node ->
+                                located.of(node).compareTo(located.of(best)) >= 0
+                                        && fitsBesideResidents(primitive, node))
                 .orElse(best);
     }
 
@@ -287,15 +290,67 @@ final class PrimitiveAssigner {
         if (!context.hasUnfitHosts || !primitive.isUnique()) return best;
         var activity = context.situation.of(primitive);
         if (activity.active().contains(best) && !activity.failed()) return best;
+        Set<Node> unfit = unfitHosts(primitive);
+        return unfit.contains(best)
+                ? bestAmong(primitive, node -> !unfit.contains(node)).orElse(best)
+                : best;
+    }
+
+    private Set<Node> unfitHosts(Primitive primitive) {
         var unfit = new LinkedHashSet<Node>();
-        for (Resource partner : ColocatedSet.of(primitive, context.partners, builder))
-            unfit.addAll(context.situation.of(partner).unfit().defects().keySet());
-        if (!unfit.contains(best)) return best;
-        NodeScores scores = builder.scores(primitive).copy();
-        unfit.forEach(node -> scores.ban(node, Cause.MIGRATION, /* detail= */ ""));
-        return bestNode(primitive, scores, /* wanted= */ Optional.empty())
-                .filter(node -> !unfit.contains(node) && isAcceptable(primitive, node))
+        if (context.hasUnfitHosts)
+            for (Resource partner : ColocatedSet.of(primitive, context.partners, builder))
+                unfit.addAll(context.situation.of(partner).unfit().defects().keySet());
+        return unfit;
+    }
+
+    /// Returns `best`, or an equally good host that a maintenance run has finished. That spares the resource a second move, and a
+    /// migration from a newer hypervisor to an older one.
+    private Node preferFinished(Primitive primitive, Node best) {
+        if (context.finishedHosts.isEmpty()
+                || !primitive.isUnique()
+                || context.situation
+                        .currentNode(primitive)
+                        .filter(it -> builder.of(it).isDrained())
+                        .isEmpty()) return best;
+        NodeScores scores = builder.scores(primitive);
+        return bestAmong(
+                        primitive,
+                        it ->
+                                context.finishedHosts.contains(it)
+                                        && scores.of(it).equals(scores.of(best)))
                 .orElse(best);
+    }
+
+    private Node preferMemory(Primitive primitive, Node best) {
+        return context.memory.choose(
+                primitive,
+                best,
+                () -> alternatives(primitive, best),
+                test -> bestAmong(primitive, test));
+    }
+
+    /// Returns `best`, and then the other nodes that the resource may use, except for unfit ones.
+    private List<Node> alternatives(Primitive primitive, Node best) {
+        Set<Node> unfit = unfitHosts(primitive);
+        var nodes = new ArrayList<>(List.of(best));
+        for (Node node :
+                builder.order()
+                        .sorted(
+                                builder.scores(primitive),
+                                context.situation.currentNode(primitive)))
+            if (node != best && isAcceptable(primitive, node) && !unfit.contains(node))
+                nodes.add(node);
+        return nodes;
+    }
+
+    /// Returns the best acceptable node that passes the test.
+    private Optional<Node> bestAmong(Primitive primitive, Predicate<Node> test) {
+        NodeScores scores = builder.scores(primitive).copy();
+        for (Node node : scores.nodes())
+            if (!test.test(node)) scores.ban(node, Cause.CAPACITY, /* detail= */ "");
+        return bestNode(primitive, scores, /* wanted= */ Optional.empty())
+                .filter(node -> !scores.of(node).isNegative() && isAcceptable(primitive, node));
     }
 
     /// Returns the node with the highest score. On a tie the wanted node wins, and then the current node if [#mayStay]
@@ -329,6 +384,8 @@ final class PrimitiveAssigner {
         // the node can't run anything.
         return !inUniqueClone
                 && (highest.points() > 0
+                        || (context.finishedHosts.contains(current)
+                                && !context.finishedHosts.contains(best))
                         || !context.rebalancing.isWorthwhile(primitive, current, best))
                 && builder.isUsable(best)
                 && condition.isUsable()

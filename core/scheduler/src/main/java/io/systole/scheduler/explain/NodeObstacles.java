@@ -74,6 +74,7 @@ final class NodeObstacles {
         // Why the node can't run any resource, such as a standby.
         found.addAll(search.unfit(node));
         reportedDefect(primitive, node).ifPresent(found::add);
+        lackOfMemory(primitive, node).ifPresent(found::add);
         // A fixed placement overrides the scores, so they would explain nothing. `kept` explains
         // the fixed placement.
         if (assignment.holds().of(primitive).isPresent())
@@ -116,6 +117,19 @@ final class NodeObstacles {
         String defect = unfit.describe(node, "there");
         return Optional.of(
                 new Reason.HostUnfit(primitive.plainName(), node.name(), defect).asLeaf());
+    }
+
+    /// Measured memory is no cause for a resource that gets no node, because it keeps nothing down.
+    private Optional<Cause> lackOfMemory(Primitive primitive, Node node) {
+        if (assignment.node(primitive).isEmpty() || !assignment.of(node).isUsable())
+            return Optional.empty();
+        return decided.analysis
+                .memory()
+                .shortfall(primitive, node)
+                .map(it ->
+                        new Reason.HostUnfit(
+                                        primitive.plainName(), node.name(), it.describe("there"))
+                                .asLeaf());
     }
 
     /// Returns what keeps all instances of a clone or bundle off the node. For a group, explains the first member that is not

@@ -20,8 +20,21 @@ public record UnfitHosts(
     /// `web,db`.
     public static final String FORCED = "systole-forced";
 
+    /// Follows the name of a VM in [#FORCED] for which only the lack of memory is overridden.
+    public static final String ONLY_MEMORY = ":memory";
+
     public UnfitHosts {
         defects = Collections.unmodifiableMap(new LinkedHashMap<>(defects));
+    }
+
+    public static List<String> forcedOn(Node home) {
+        return List.of(home.attribute(FORCED).orElse("").split(",", -1));
+    }
+
+    /// Whether the node can't continue the running guest, although it might boot a new one.
+    public boolean isIncompatible(Node node) {
+        return defects.getOrDefault(node, List.of()).stream()
+                .anyMatch(it -> it.defect().endsWithBoot());
     }
 
     /// Whether the node is one of the unfit hosts.

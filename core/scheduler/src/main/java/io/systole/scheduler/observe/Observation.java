@@ -124,6 +124,10 @@ public final class Observation {
         return new UnfencingNotices(situation).messages();
     }
 
+    public ObservedMemory memory() {
+        return new ObservedMemory(situation);
+    }
+
     public ConfiguredResources configured() {
         return new ConfiguredResources(situation.inventory());
     }

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Analyses which running resources a finished plan interrupts, why, and whether there is consent. Holds, the cost of a plan and
 /// explanations are derived from it.
@@ -49,6 +50,7 @@ public final class ImpactAnalysis {
     private final Assignment assignment;
     private final ActionPlan plan;
     private final Drift drift;
+    private @Nullable MemoryReview memory;
 
     public ImpactAnalysis(
             Situation situation,
@@ -171,6 +173,11 @@ public final class ImpactAnalysis {
     /// The actions of the plan that could never begin.
     public Set<PlannedAction> stuckActions() {
         return DeadlockDetector.stuckActions(plan);
+    }
+
+    public MemoryReview memory() {
+        if (memory == null) memory = new MemoryReview(this);
+        return memory;
     }
 
     public Situation situation() {

@@ -1,6 +1,7 @@
 package io.systole.scheduler.placement;
 
 import io.systole.cib.status.DiskJob;
+import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -34,6 +35,9 @@ public sealed interface HoldReason {
     /// @param node the node that lacks the least capacity
     /// @param missing how much that node lacks, by utilization attribute
     record LacksRoom(Node node, SortedMap<String, Integer> missing) implements HoldReason {}
+
+    /// It does not fit into the measured memory of its best target.
+    record LacksMemory(MemoryShortfall shortfall) implements HoldReason {}
 
     /// The state of its latest migration, or of the migration of a resource that it must run with, determines its node.
     record Migration(MigrationState state) implements HoldReason {}
@@ -85,6 +89,7 @@ public sealed interface HoldReason {
             case Accompanies it -> Optional.of(it.other());
             case NeededBy it -> Optional.of(it.user());
             case LacksRoom _,
+                    LacksMemory _,
                     Migration _,
                     CleanUp _,
                     NoFitHost _,

@@ -29,6 +29,7 @@ public sealed interface MoveKind {
         REPLACED("its new parameters may name something else than what runs"),
         SOURCE_UNCLEAN("the node it leaves is unclean"),
         TARGET_UNCLEAN("the node it goes to is unclean"),
+        INCOMPATIBLE("the processor or QEMU of the node it goes to lacks something that it uses"),
         NO_QUORUM("a half-done migration can't be finished without quorum"),
         PARTIAL_ELSEWHERE("a half-done migration was meant for another node"),
         ACTIVE_TWICE("it is active in more than one place");

@@ -34,17 +34,23 @@ public record MigrationTargetOrders(PlanDraft draft, Situation situation, Assign
 
     /// Returns, by node, the probes of the resources that seem to be down, and would take room.
     private Map<Node, List<Action>> probesForRoom() {
-        if (situation.inventory().options().placement() == PlacementStrategy.DEFAULT)
-            return Map.of();
+        if (!countsCapacity() && !situation.memory().counts()) return Map.of();
         return draft.actions().stream()
                 .filter(it -> it.isProbe() && it.node().isPresent())
                 .filter(it ->
                         it.primitive()
-                                .filter(own ->
-                                        !own.utilization().isEmpty()
-                                                && !situation.of(own).isActive())
+                                .filter(own -> takesRoom(own) && !situation.of(own).isActive())
                                 .isPresent())
                 .collect(groupingBy(it -> it.node().orElseThrow()));
+    }
+
+    private boolean countsCapacity() {
+        return situation.inventory().options().placement() != PlacementStrategy.DEFAULT;
+    }
+
+    private boolean takesRoom(Primitive resource) {
+        return (countsCapacity() && !resource.utilization().isEmpty())
+                || (situation.memory().counts() && situation.memory().size(resource) > 0);
     }
 
     private void add(Primitive resource, Map<Node, List<Action>> probesForRoom) {
@@ -52,7 +58,7 @@ public record MigrationTargetOrders(PlanDraft draft, Situation situation, Assign
         var migrateTo = draft.newest(resource, Task.MIGRATE_TO, from);
         var start = draft.newest(resource, Task.START, to);
         if (migrateTo.isEmpty() || start.isEmpty()) return;
-        if (!resource.utilization().isEmpty())
+        if (takesRoom(resource))
             for (Action probe : probesForRoom.getOrDefault(to, List.of()))
                 draft.relate(probe, migrateTo.get(), OrderFlag.PLAIN, OrderFlag.YIELDS);
         // Copies these two kinds of orders from the start to `migrate_to`. With `GATE`, the

@@ -1,13 +1,13 @@
 package io.systole.scheduler.preference;
 
-import io.systole.model.NodeName;
 import io.systole.model.Score;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 
 /// Adds each resource's `resource-stickiness` to its score for the node where it runs. As in Pacemaker, it has no effect
 /// if it is negative, or if the resource is unmanaged or active on several nodes.
@@ -15,33 +15,46 @@ final class Stickiness {
     private Stickiness() {}
 
     static void apply(ScoreTableBuilder builder) {
+        Map<Primitive, Node> returning = returning(builder);
         for (Resource resource : builder.inventory().topLevel())
-            resource.forEachPrimitive(primitive -> apply(primitive, builder));
-        builder.inventory()
-                .options()
-                .shutdown()
-                .filter(it -> it.isReturning(builder.inventory().now()))
-                .ifPresent(shutdown ->
-                        shutdown.ran()
-                                .forEach((host, ran) -> applyAfterShutdown(host, ran, builder)));
+            resource.forEachPrimitive(it -> {
+                if (!returning.containsKey(it)) apply(it, builder);
+            });
+        returning.forEach((it, node) ->
+                builder.add(
+                        it,
+                        node,
+                        new Score(Math.max(it.options().stickiness(), 1)),
+                        Cause.STICKINESS,
+                        /* detail= */ ""));
     }
 
-    /// After `systole shutdown`, a resource sticks to its former host as if it still ran there.
-    private static void applyAfterShutdown(
-            NodeName host, List<String> ran, ScoreTableBuilder builder) {
-        Optional<Node> node = builder.inventory().node(host.value());
-        for (String id : ran)
-            for (Primitive it :
-                    builder.inventory().resource(id).map(Resource::primitives).orElse(List.of()))
-                if (node.isPresent()
-                        && !builder.situation().of(it).isActive()
-                        && builder.of(it).has(node.get()))
-                    builder.add(
-                            it,
-                            node.get(),
-                            new Score(Math.max(it.options().stickiness(), 1)),
-                            Cause.STICKINESS,
-                            /* detail= */ "");
+    /// After `systole shutdown`, a resource that is not up yet sticks to its former host as if it still ran there.
+    private static Map<Primitive, Node> returning(ScoreTableBuilder builder) {
+        var inventory = builder.inventory();
+        var hosts = new LinkedHashMap<Primitive, Node>();
+        for (var shutdown :
+                inventory
+                        .options()
+                        .shutdown()
+                        .filter(it -> it.isReturning(inventory.now()))
+                        .stream()
+                        .toList())
+            shutdown.ran()
+                    .forEach((host, ran) -> {
+                        for (String id : ran)
+                            for (Primitive it :
+                                    inventory
+                                            .resource(id)
+                                            .map(Resource::primitives)
+                                            .orElse(List.of()))
+                                if (!builder.situation().isServing(it))
+                                    inventory
+                                            .node(host.value())
+                                            .filter(builder.of(it)::has)
+                                            .ifPresent(node -> hosts.put(it, node));
+                    });
+        return hosts;
     }
 
     private static void apply(Primitive primitive, ScoreTableBuilder builder) {

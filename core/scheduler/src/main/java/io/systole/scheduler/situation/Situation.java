@@ -58,6 +58,8 @@ public interface Situation {
     /// Returns the backup or block job that a migration of the VM should wait for.
     Optional<DiskJob> diskJob(Primitive vm);
 
+    MeasuredMemory memory();
+
     /// Returns the primitives recorded as running on the node, in the order of reading.
     List<Primitive> runningOn(Node node);
 

@@ -3,6 +3,7 @@ package io.systole.scheduler.status;
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.DiskJob;
 import io.systole.cib.status.HostFact;
+import io.systole.cib.status.IncompatibleHosts;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.model.Behavior;
 import io.systole.scheduler.hostfact.StartBans;
@@ -93,7 +94,11 @@ final class HostFacts {
         if (!builder.inventoryBuilder.policy().has(Behavior.AVOID_UNFIT_HOSTS))
             return UnfitHosts.NONE;
         StartBans bans = startBans(vm);
-        if (reportsAbout(vm).isEmpty() && bans.isEmpty()) return UnfitHosts.NONE;
+        Optional<String> incompatible =
+                vm.meta(IncompatibleHosts.ATTRIBUTE)
+                        .filter(_ -> vm.isMigratable() && canHaveFacts(vm));
+        if (reportsAbout(vm).isEmpty() && bans.isEmpty() && incompatible.isEmpty())
+            return UnfitHosts.NONE;
         var activity = builder.of(vm);
         List<Node> currentHosts = activity.failed ? List.of() : activity.active;
         if (currentHosts.stream().anyMatch(it -> isForced(vm, it)))
@@ -106,13 +111,32 @@ final class HostFacts {
                 defects.computeIfAbsent(report.host(), _ -> new ArrayList<>()).add(it);
         bans.hosts()
                 .forEach((host, defect) -> {
-                    if (!currentHosts.contains(host)) defects.putIfAbsent(host, List.of(defect));
+                    if (!currentHosts.contains(host))
+                        defects.putIfAbsent(host, new ArrayList<>(List.of(defect)));
                 });
+        // A shutdown waits for a repair, but not for another processor.
+        boolean isWorthWaiting =
+                !defects.isEmpty()
+                        || currentHosts.stream().noneMatch(it -> builder.of(it).shuttingDown);
+        if (incompatible.isPresent()
+                && currentHosts.stream()
+                        .anyMatch(it ->
+                                builder.of(it).isClean() || builder.of(it).isBeingEvacuated()))
+            IncompatibleHosts.parse(vm.id(), incompatible.get())
+                    .defects()
+                    .forEach((name, defect) ->
+                            builder.inventoryBuilder
+                                    .node(name.value())
+                                    .filter(it -> !currentHosts.contains(it))
+                                    .ifPresent(it ->
+                                            defects.computeIfAbsent(it, _ -> new ArrayList<>())
+                                                    .add(defect)));
         // Migrations to the unfit hosts are forbidden only if the VM can stay where it is instead.
         return new UnfitHosts(
                 defects,
                 /* areExcluded= */ !defects.isEmpty()
                         && !currentHosts.isEmpty()
+                        && isWorthWaiting
                         && currentHosts.stream().allMatch(this::canWait),
                 bans);
     }
@@ -147,8 +171,7 @@ final class HostFacts {
 
     /// Whether the operator has overridden the defects with `--force`, which lists the VM in an attribute of its host.
     private static boolean isForced(Primitive vm, Node home) {
-        return List.of(home.attribute(UnfitHosts.FORCED).orElse("").split(",", -1))
-                .contains(vm.id());
+        return UnfitHosts.forcedOn(home).contains(vm.id());
     }
 
     /// Whether the defect has proved harmless: the host on which the VM runs reports the same defect.

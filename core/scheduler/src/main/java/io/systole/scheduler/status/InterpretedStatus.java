@@ -15,6 +15,7 @@ import io.systole.scheduler.migrationhistory.MigrationEndpointFinder;
 import io.systole.scheduler.migrationhistory.RunningReport;
 import io.systole.scheduler.situation.DeferredFailure;
 import io.systole.scheduler.situation.FailedOperation;
+import io.systole.scheduler.situation.MeasuredMemory;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.OperationDigests;
 import io.systole.scheduler.situation.OperationHistory;
@@ -50,6 +51,7 @@ public final class InterpretedStatus implements Situation {
     private final List<List<OperationHistory>> historiesByResource = new ArrayList<>();
     private final Map<String, TicketState> tickets;
     private final List<SuspectedCrash> suspectedCrashes;
+    private final MeasuredMemory memory;
 
     /// Each resource's position in a top-down walk of the resource tree.
     private final Map<Resource, Integer> positions;
@@ -87,6 +89,7 @@ public final class InterpretedStatus implements Situation {
             states.put(ticket.id(), ticket);
         this.tickets = Collections.unmodifiableMap(states);
         this.positions = positions(inventory);
+        this.memory = new MeasuredMemory(this);
     }
 
     public static Situation read(InventoryBuilder inventoryBuilder) {
@@ -168,6 +171,11 @@ public final class InterpretedStatus implements Situation {
     @Override
     public Optional<DiskJob> diskJob(Primitive vm) {
         return builder.facts.job(vm);
+    }
+
+    @Override
+    public MeasuredMemory memory() {
+        return memory;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.audit.AuditFinding.Effect;
@@ -173,6 +174,7 @@ public record Audit(
             addOutages(impact, groupByMember, affected);
             addUnpromoted(impact, affected);
             addStays(impact, affected);
+            addOverfills(impact, affected);
         }
         return affected.entrySet().stream()
                 .map(it -> DraftFinding.of(it.getKey(), it.getValue()))
@@ -220,6 +222,23 @@ public record Audit(
                                     it.because(),
                                     List.of(),
                                     new Goal.Promoted(it.resource())));
+    }
+
+    private static void addOverfills(
+            EventImpact impact, LinkedHashMap<Origin, List<AffectedResource>> affected) {
+        List<String> vms = impact.overfills().stream().flatMap(it -> it.vms().stream()).toList();
+        for (String vm : vms)
+            affected.computeIfAbsent(
+                            new Origin(impact.event(), vms.getFirst(), Effect.OVERFILL),
+                            _ -> new ArrayList<>())
+                    .add(
+                            new AffectedResource(
+                                    impact,
+                                    vm,
+                                    vms.getFirst(),
+                                    MemoryShortfall.describeOverfills(impact.overfills()),
+                                    List.of(),
+                                    new Goal.Runs(vm, /* copies= */ 1)));
     }
 
     /// Adds the resources that can't leave the host, as one finding that is named after the first. Clone instances come

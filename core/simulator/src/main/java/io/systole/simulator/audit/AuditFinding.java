@@ -33,6 +33,8 @@ public record AuditFinding(
         RESTART,
         /// They can't leave the host.
         STAY,
+        /// They run on a host whose measured memory is too small.
+        OVERFILL,
         /// No instance is promoted afterwards.
         UNPROMOTED,
         /// They stay stopped.

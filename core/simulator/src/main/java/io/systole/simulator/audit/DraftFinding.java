@@ -49,6 +49,8 @@ record DraftFinding(
 
     /// Returns the finding with a fix for all resources in `worst`, or else with a fix for only the last of them.
     AuditFinding advised(EventSimulator events) {
+        // No change of the configuration adds memory.
+        if (finding.effect() == AuditFinding.Effect.OVERFILL) return finding;
         var present = Advisor.of(events.present(worst.getFirst().trial().policy()));
         Schedule schedule = schedule(worst, events);
         Advisor advisor = present.forWhatIf(schedule);

@@ -4,6 +4,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.TransitionForecast;
@@ -18,6 +19,7 @@ import java.util.List;
 ///                    hit a resource that can migrate live
 /// @param stays       resources that would stay on a host that is drained
 /// @param unpromoted  promotable resources that would be left without a promoted instance
+/// @param overfills   the hosts that would get more VMs than their measured memory holds
 public record EventImpact(
         NodeName host,
         HostScenario event,
@@ -25,7 +27,8 @@ public record EventImpact(
         List<Outage> outages,
         List<Outage> surprises,
         List<HeldResource> stays,
-        List<Unpromoted> unpromoted) {
+        List<Unpromoted> unpromoted,
+        List<MemoryShortfall> overfills) {
     public record Unpromoted(String resource, String because) {
         /// Returns the resources that lose their promoted instance for good. A promotion may come only in a later transition.
         static List<Unpromoted> among(List<String> promoted, TransitionForecast forecast) {
@@ -49,6 +52,7 @@ public record EventImpact(
     }
 
     EventImpact under(Policy other) {
-        return new EventImpact(host, event, other, outages, surprises, stays, unpromoted);
+        return new EventImpact(
+                host, event, other, outages, surprises, stays, unpromoted, overfills);
     }
 }

@@ -197,7 +197,14 @@ final class EventSimulator {
                         .filter(it -> unexpected.contains(it) || !judge.isCoveredByOthers(it))
                         .toList();
         return new EventImpact(
-                host, event, plan.input().policy(), ofServices, unexpected, stays, unpromoted);
+                host,
+                event,
+                plan.input().policy(),
+                ofServices,
+                unexpected,
+                stays,
+                unpromoted,
+                plan.overfills());
     }
 
     /// Returns the resources that stay on the host, because they are held, blocked or unmanaged.

@@ -3,9 +3,11 @@ package io.systole.host.driver;
 import io.systole.cib.status.DiskJob;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DeviceChange;
+import io.systole.control.facts.GuestNeeds;
 import io.systole.control.migration.Hypervisor;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.Hypervisor.Job;
+import io.systole.control.report.HostPlatform;
 import io.systole.host.protocol.HypervisorLoad;
 import io.systole.host.protocol.ListedDomain;
 import io.systole.model.GuestKind;
@@ -44,7 +46,24 @@ public interface GuestDriver {
     /// The guests that run here and are not migrating, and the error for each one that could not be read. Both by domain name.
     record Inspection(Map<String, InspectedGuest> guests, Map<String, String> unreadable) {}
 
+    /// What the host offers to guests.
+    ///
+    /// @param memory in MiB, without what the host needs itself
+    record Offer(long memory, HostPlatform platform) {}
+
     GuestKind kind();
+
+    /// Returns empty if the driver can't find that out.
+    default Optional<Offer> offer() throws IOException {
+        return Optional.empty();
+    }
+
+    /// Returns the needs of the guests that run here and are not migrating, by domain name. Call this after [#offer].
+    ///
+    /// @param definitions by domain name
+    default Map<String, GuestNeeds> needs(Map<String, Definition> definitions) throws IOException {
+        return Map.of();
+    }
 
     /// Lists all domains, also those that are not the cluster's. Xen destroys the domain of a guest that reboots, and creates a new
     /// one. In between the guest is listed as `ENDED`, so only a guest that is gone for good is missing from the list.

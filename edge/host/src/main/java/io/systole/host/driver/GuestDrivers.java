@@ -1,7 +1,10 @@
 package io.systole.host.driver;
 
+import io.systole.cib.status.MemoryReport;
 import io.systole.control.definition.Definition;
+import io.systole.control.facts.GuestNeeds;
 import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.host.protocol.HostCapabilities;
 import io.systole.host.protocol.HypervisorLoad;
 import io.systole.host.protocol.ListedDomain;
 import io.systole.model.GuestKind;
@@ -16,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +33,8 @@ public final class GuestDrivers {
 
     /// By URI.
     private final Map<String, GuestDriver> libvirt = new ConcurrentHashMap<>();
+
+    private final Map<GuestDriver, Optional<GuestDriver.Offer>> offers = new ConcurrentHashMap<>();
 
     /// @param root the directory that holds `etc`, `proc` and `run`
     public GuestDrivers(
@@ -115,6 +121,51 @@ public final class GuestDrivers {
                 if (!HostSystem.isNotInstalled(failure)) throw failure;
             }
         return HypervisorLoad.NONE;
+    }
+
+    /// Returns what the first hypervisor offers, with the sizes of the VMs and the needs of their guests; empty if there is none.
+    ///
+    /// @param isFresh whether to ask the hypervisor for its offer again
+    public Optional<HostCapabilities> capabilities(List<Guest> vms, boolean isFresh)
+            throws IOException {
+        if (isFresh) offers.clear();
+        var sizes = new HashMap<String, Long>();
+        var guests = new TreeMap<String, GuestNeeds>();
+        Optional<GuestDriver.Offer> first = Optional.empty();
+        for (var group : byDriver(vms.stream().map(this::find).toList()).entrySet()) {
+            var definitions = new HashMap<String, Definition>();
+            for (LocalVm vm : group.getValue())
+                vm.definition()
+                        .ifPresent(it -> {
+                            definitions.put(vm.domain(), it);
+                            sizes.put(vm.resource(), it.memory());
+                        });
+            // Without a definition, the driver may be a guess.
+            if (definitions.isEmpty()
+                    && group.getValue().stream()
+                            .noneMatch(it ->
+                                    it.driver() == xl
+                                            || it.guest().parameters().containsKey("hypervisor")))
+                continue;
+            Optional<GuestDriver.Offer> offer = offer(group.getKey());
+            if (offer.isEmpty()) continue;
+            if (first.isEmpty()) first = offer;
+            Map<String, GuestNeeds> needs = group.getKey().needs(definitions);
+            for (LocalVm vm : group.getValue())
+                Optional.ofNullable(needs.get(vm.domain()))
+                        .ifPresent(it -> guests.put(vm.resource(), it));
+        }
+        return first.map(it ->
+                new HostCapabilities(new MemoryReport(it.memory(), sizes), it.platform(), guests));
+    }
+
+    private Optional<GuestDriver.Offer> offer(GuestDriver driver) throws IOException {
+        try {
+            if (!offers.containsKey(driver)) offers.put(driver, driver.offer());
+        } catch (IOException failure) {
+            if (!HostSystem.isNotInstalled(failure)) throw failure;
+        }
+        return offers.getOrDefault(driver, Optional.empty());
     }
 
     private static Map<String, String> resourcesByDomain(List<LocalVm> vms) {

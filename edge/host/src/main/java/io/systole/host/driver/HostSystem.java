@@ -131,6 +131,22 @@ record HostSystem(Programs programs, Path root) {
         }
     }
 
+    /// Returns the value of the first line `NAME: VALUE` in a file such as `/proc/meminfo`.
+    String procValue(String file, String name) throws IOException {
+        Matcher line =
+                Pattern.compile("(?m)^" + name + "\\s*:\\s*(\\w+)")
+                        .matcher(Files.readString(root.resolve("proc").resolve(file)));
+        if (!line.find())
+            throw new IOException("/proc/%s does not report %s".formatted(file, name));
+        return line.group(1);
+    }
+
+    /// Returns how much of a host's memory is left for guests, in MiB. The host keeps 1 GiB for its programs and 1/64 for the guests'
+    /// overhead, but at most a quarter.
+    static long withoutReserve(long total) {
+        return total - Math.min(total / 4, 1024 + total / 64);
+    }
+
     /// Looks for the link that systemd keeps for each active unit.
     boolean isActive(String service) throws IOException {
         return FileErrors.exists(

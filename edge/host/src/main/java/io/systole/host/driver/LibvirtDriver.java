@@ -2,6 +2,7 @@ package io.systole.host.driver;
 
 import static java.util.Objects.requireNonNull;
 
+import io.systole.cib.document.Element;
 import io.systole.control.definition.Definition;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.xen.XenDomain.State;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +66,28 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
     /// Returns whether libvirt should be queried: the URI is local, and status files show running domains. A needless query
     /// would start libvirt. A remote hypervisor is never queried, because every host would report its domains as its own.
     boolean mayHaveGuests() {
-        return uri.matches("\\w+(\\+unix)?:///(system)?") && runDirectory.mayHaveGuests();
+        return isLocal() && runDirectory.mayHaveGuests();
+    }
+
+    boolean isLocal() {
+        return uri.matches("\\w+(\\+unix)?:///(system)?");
+    }
+
+    /// Returns the XML of the guests that run here and are not migrating, by domain name.
+    Map<String, Element> settledDomains(Collection<String> names) throws IOException {
+        var domains = new HashMap<String, Element>();
+        for (RunningDomain it : guests.running(uri, names).running().values())
+            if (!it.isInTransit())
+                domains.put(
+                        it.xml().name(),
+                        CpuMap.parse(it.xml().text(), "the XML of " + it.xml().name()));
+        return domains;
+    }
+
+    /// Runs a command of `virsh` that prints XML. libvirt refuses some of them on a read-only connection.
+    Element describe(String command) throws IOException {
+        return CpuMap.parse(
+                virsh(List.of("virsh"), command), "the answer of `virsh %s`".formatted(command));
     }
 
     /// Runs a command of `virsh` that changes nothing.

@@ -1,6 +1,8 @@
 package io.systole.host.driver;
 
 import io.systole.cib.status.DiskJob;
+import io.systole.control.definition.Definition;
+import io.systole.control.facts.GuestNeeds;
 import io.systole.control.load.LoadMeter;
 import io.systole.control.migration.Hypervisor;
 import io.systole.control.migration.Hypervisor.Job;
@@ -30,6 +32,9 @@ final class QemuDriver extends LibvirtDriver {
 
     private final QemuStatusFiles statusFiles;
 
+    /// As of the last [#offer].
+    private volatile Optional<QemuPlatform> platform = Optional.empty();
+
     QemuDriver(HostSystem host, String uri, LibvirtGuests guests) {
         super(host, uri, guests);
         this.statusFiles = new QemuStatusFiles(host.root());
@@ -38,6 +43,30 @@ final class QemuDriver extends LibvirtDriver {
     @Override
     Migration migration(String domain) {
         return statusFiles.migration(domain);
+    }
+
+    @Override
+    public Optional<Offer> offer() throws IOException {
+        if (!isLocal()) return Optional.empty();
+        var present =
+                new QemuPlatform(
+                        CpuMap.below(host.root()),
+                        describe("capabilities"),
+                        describe("domcapabilities"));
+        platform = Optional.of(present);
+        return Optional.of(
+                new Offer(
+                        HostSystem.withoutReserve(
+                                Long.parseLong(host.procValue("meminfo", "MemTotal")) / 1024),
+                        present.ofHost()));
+    }
+
+    @Override
+    public Map<String, GuestNeeds> needs(Map<String, Definition> definitions) throws IOException {
+        var needs = new HashMap<String, GuestNeeds>();
+        for (var it : settledDomains(definitions.keySet()).entrySet())
+            needs.put(it.getKey(), platform.orElseThrow().ofGuest(it.getValue()));
+        return needs;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.systole.host.driver;
 
 import io.systole.control.load.LoadMeter.Counter;
+import io.systole.control.report.HostPlatform;
 import io.systole.control.report.LoadReport;
 import io.systole.control.xen.XenDomain;
 import io.systole.control.xen.XenDomain.State;
@@ -118,6 +119,24 @@ record Xl(HostSystem host) {
                                 capacity,
                                 new Counter(otherSeconds, otherMemory),
                                 /* lacksOwnMemory= */ !isDom0Fixed)));
+    }
+
+    /// Guests get what Domain-0 leaves, less 1/64 for Xen itself. Without `dom0_mem`, Domain-0 shrinks as they need.
+    GuestDriver.Offer offer() throws IOException {
+        String info = run("info");
+        long total = number(info, "total_memory");
+        long memory =
+                info.contains("dom0_mem=")
+                        ? total - total / 64 - list().getFirst().counter.memory()
+                        : HostSystem.withoutReserve(total);
+        List<String> features = XenFeatures.in(info);
+        String vendor =
+                features.isEmpty()
+                        ? ""
+                        : host.procValue("cpuinfo", "vendor_id")
+                                .replaceAll("Genuine|Authentic", "");
+        return new GuestDriver.Offer(
+                Math.max(0, memory), new HostPlatform(vendor, features, List.of(), List.of()));
     }
 
     private static long number(String info, String name) throws IOException {

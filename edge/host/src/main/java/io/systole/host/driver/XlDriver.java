@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.XenDiskComparison;
+import io.systole.control.facts.GuestNeeds;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.Hypervisor.Job;
 import io.systole.control.xen.XenDomain;
@@ -222,6 +223,27 @@ final class XlDriver implements GuestDriver {
         if (!vm.parameters().getOrDefault("node_ip_attribute", "").isEmpty())
             throw new IOException("addresses from node_ip_attribute are not tried");
         return List.of("ssh", "-o", "BatchMode=yes", target.value(), "true");
+    }
+
+    @Override
+    public Optional<Offer> offer() throws IOException {
+        return Optional.of(xl.offer());
+    }
+
+    @Override
+    public Map<String, GuestNeeds> needs(Map<String, Definition> defined) throws IOException {
+        var needs = new HashMap<String, GuestNeeds>();
+        for (Xl.Row row : xl.list()) {
+            Definition definition = defined.get(row.name());
+            if (definition != null)
+                needs.put(
+                        row.name(),
+                        new GuestNeeds(
+                                Integer.toString(row.id()),
+                                XenFeatures.of(definition),
+                                /* machine= */ ""));
+        }
+        return needs;
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Writes this host's [HostFact]s into its transient node attribute. Each change aborts the running transition, so only
+/// Writes a transient node attribute of this host, such as its [HostFact]s. Each change aborts the running transition, so only
 /// differences are written.
 final class FactAttribute {
     /// The longest value, in bytes. It is passed to a tool as one argument, which Linux limits to 128 KiB.
@@ -20,13 +20,15 @@ final class FactAttribute {
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
 
     private final PacemakerTools tools;
+    private final String name;
 
     /// The value that this daemon has written last.
     private Optional<String> written = Optional.empty();
 
     private Instant writtenAt = Instant.EPOCH;
 
-    FactAttribute(PacemakerTools tools) {
+    FactAttribute(PacemakerTools tools, String name) {
+        this.name = name;
         this.tools = tools;
     }
 
@@ -41,14 +43,19 @@ final class FactAttribute {
             count = count * 9 / 10;
             value = HostFact.format(facts.subList(0, count));
         }
+        update(value, inCib, now);
+    }
+
+    /// Writes the value, or deletes the attribute if it is empty.
+    void update(String value, String inCib, Instant now) throws ToolException {
         boolean isUnchanged = value.equals(written.orElse(inCib));
         boolean isJustWritten = Duration.between(writtenAt, now).abs().compareTo(WRITE_TIMEOUT) < 0;
         if (isUnchanged && (value.equals(inCib) || isJustWritten)) return;
         // When a controller dies, the attribute is erased from the CIB but stays in attrd. Setting
         // the same value again would have no effect, so attrd must refresh the CIB.
         if (isUnchanged) tools.refreshAttributes();
-        if (value.isEmpty()) tools.deleteAttribute(HostFact.ATTRIBUTE);
-        else tools.setAttribute(HostFact.ATTRIBUTE, value);
+        if (value.isEmpty()) tools.deleteAttribute(name);
+        else tools.setAttribute(name, value);
         written = Optional.of(value);
         writtenAt = now;
     }

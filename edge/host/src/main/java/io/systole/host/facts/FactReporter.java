@@ -95,7 +95,7 @@ public final class FactReporter {
             Consumer<String> log) {
         this.host = host;
         this.helper = helper;
-        this.attribute = new FactAttribute(tools);
+        this.attribute = new FactAttribute(tools, HostFact.ATTRIBUTE);
         this.cluster = cluster;
         this.status = status;
         this.log = new FactLog(host, log);

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// The part of the root helper that tests the connections over which a VM would migrate.
 record ConnectionTester(Programs programs, LocalVm vm) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /// @return lines of `reachable|unreachable|untested HOST REASON`
     List<String> test(List<NodeName> targets) {

@@ -29,6 +29,7 @@ import io.systole.host.protocol.HelperRequest.Load;
 import io.systole.host.protocol.HelperRequest.Progress;
 import io.systole.host.protocol.HelperRequest.RemoveLeftover;
 import io.systole.host.protocol.HelperRequest.WithToken;
+import io.systole.host.protocol.HostCapabilities;
 import io.systole.host.protocol.JobFormat;
 import io.systole.host.protocol.ListedDomain;
 import io.systole.host.protocol.RootHelper;
@@ -162,6 +163,10 @@ public final class HelperService implements RootHelper {
             case Follow it -> copies.follow(it, cluster);
             case Domains _ ->
                     drivers.list(cluster.all()).stream().map(ListedDomain::format).toList();
+            case HelperRequest.Capabilities it ->
+                    drivers.capabilities(cluster.all(), it.isFresh())
+                            .map(HostCapabilities::format)
+                            .orElse(List.of());
             case Load _ -> drivers.load(cluster.all()).format();
             case Connect it ->
                     new ConnectionTester(programs, vm(it.vm(), cluster))

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.MigrationReport;
 import io.systole.control.migration.Hypervisor;
 import io.systole.control.migration.MigrationSupervisor;
+import io.systole.control.migration.PastMigrations;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
@@ -39,6 +40,10 @@ public final class MigrationReporter {
         this.tools = tools;
         this.status = status;
         this.supervisor = new MigrationSupervisor(thisHost, hypervisor, this::publishReports, log);
+    }
+
+    public PastMigrations past() {
+        return supervisor.past();
     }
 
     /// Call this with each CIB, in order. Any thread may.

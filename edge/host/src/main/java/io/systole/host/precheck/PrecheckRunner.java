@@ -5,6 +5,7 @@ import io.systole.control.edit.CibValues;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.facts.DefectFinder;
 import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.PastMigrations;
 import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.migration.PrecheckReport;
 import io.systole.control.migration.PrecheckResult;
@@ -32,12 +33,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A task of `systoled` that runs the migration prechecks of this host, and publishes a [PrecheckReport]. The VMs' files are also
@@ -53,9 +51,6 @@ public final class PrecheckRunner {
     /// The least time between reports when only the VMs or hosts have changed, because every host logs each report. It is
     /// also the time after which the prechecks are repeated if the root helper has failed.
     private static final Duration AFTER_A_CHANGE = Duration.ofSeconds(30);
-
-    /// How long to wait for the connection tests. If they take longer, a first report is published without their new results.
-    private static final Duration CONNECTION_WAIT = Duration.ofMillis(300);
 
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
@@ -91,6 +86,8 @@ public final class PrecheckRunner {
     private final HelperPrechecks helper;
     private final FactReporter facts;
     private final FurtherFindings further;
+    private final PastMigrations past;
+    private final ConnectionTests connections;
 
     /// Hashes the configuration for the root helper, which reads the configuration again only if the hash has changed.
     private final ConfigurationToken token = new ConfigurationToken();
@@ -108,6 +105,7 @@ public final class PrecheckRunner {
     private Subjects reportedSubjects = subjects;
     private List<PrecheckResult> reportedFiles = List.of();
     private List<PrecheckResult> reportedFindings = List.of();
+    private List<PrecheckResult> reportedConnections = List.of();
 
     // From which CIB, and when, `subjects` and `vms` were computed.
     private @Nullable Element subjectsCib;
@@ -115,9 +113,6 @@ public final class PrecheckRunner {
 
     private Optional<PrecheckReport> published = Optional.empty();
     private boolean hasHelperFailed;
-
-    /// The results of the last tests of the connections to the other hosts.
-    private List<PrecheckResult> connections = List.of();
 
     /// The causes of missed prechecks that have been logged, and still last.
     private Set<String> logged = Set.of();
@@ -128,6 +123,7 @@ public final class PrecheckRunner {
             RootHelper helper,
             FactReporter facts,
             FurtherFindings further,
+            PastMigrations past,
             Supplier<Snapshot> cluster,
             TaskStatus status,
             Consumer<String> log) {
@@ -136,6 +132,8 @@ public final class PrecheckRunner {
         this.helper = new HelperPrechecks(helper);
         this.facts = facts;
         this.further = further;
+        this.past = past;
+        this.connections = new ConnectionTests(this.helper);
         this.cluster = cluster;
         this.status = status;
         this.log = log;
@@ -178,6 +176,8 @@ public final class PrecheckRunner {
                                 .isEmpty()
                         || !further.latest().equals(reportedFindings);
         boolean areFilesDue = facts.isCheckDue(snapshot);
+        if (!isReportDue && !connections.results(snapshot.now()).equals(reportedConnections))
+            publish(snapshot, request);
         if (!isReportDue && !areFilesDue) return;
         if (snapshot.document() != subjectsCib || !isWithin(INTERVAL, subjectsAt, snapshot)) {
             vms = DefectFinder.Vm.all(snapshot, host);
@@ -202,38 +202,30 @@ public final class PrecheckRunner {
     /// them.
     private void checkAndPublish(Snapshot snapshot, long request)
             throws ToolException, IOException {
-        var tests = testConnections();
+        connections.begin(subjects.local(), subjects.targets(), snapshot.now());
         further.refresh();
         reportedFindings = further.latest();
-        List<PrecheckResult> files = checkFilesAndUpdateFacts(snapshot);
+        reportedFiles = checkFilesAndUpdateFacts(snapshot);
         reportedSubjects = subjects;
-        reportedFiles = files;
-        tests.copy()
-                .completeOnTimeout(List.of(), CONNECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-        if (!tests.isDone()) publish(snapshot, request, files, pendingConnections());
-        connections = tests.join();
-        logMissed(publish(snapshot, request, files, connections));
+        connections.awaitBriefly();
+        publish(snapshot, request);
         if (!hasHelperFailed) status.succeeded();
     }
 
-    /// Publishes a report, and returns it as the other hosts will read it: a long one is truncated.
-    private PrecheckReport publish(
-            Snapshot snapshot,
-            long request,
-            List<PrecheckResult> files,
-            List<PrecheckResult> tested)
-            throws ToolException, IOException {
-        var results = new ArrayList<>(files);
-        results.addAll(tested);
+    private void publish(Snapshot snapshot, long request) throws ToolException, IOException {
+        reportedConnections = connections.results(snapshot.now());
+        var results = new ArrayList<>(reportedFiles);
+        results.addAll(reportedConnections);
         results.addAll(reportedFindings);
+        results.addAll(past.all());
         var report = new PrecheckReport(snapshot.now(), request, bootId(), results);
         tools.publish(PrecheckReport.TYPE, report);
         // The first report withdraws the signal that the former run of the daemon has ended.
         if (published.isEmpty() && tools.reports(HostSignals.ENDED).containsKey(host))
             tools.withdraw(HostSignals.ENDED);
         published = Optional.of(report);
-        return PrecheckReport.parse(report.format()).orElse(report);
+        // The other hosts read a long report truncated.
+        if (report.isFinal()) logMissed(PrecheckReport.parse(report.format()).orElse(report));
     }
 
     /// Logs each cause of a missed precheck once while it lasts. The task's status logs a failure of the helper.
@@ -278,35 +270,6 @@ public final class PrecheckRunner {
                         .collect(Collectors.toSet()));
     }
 
-    /// Begins to test, in parallel, the connections by which this host's VMs would migrate. VMs with the same kind of
-    /// connection share a test.
-    private CompletableFuture<List<PrecheckResult>> testConnections() {
-        List<NodeName> targets = subjects.targets();
-        var all = CompletableFuture.completedFuture(List.<PrecheckResult>of());
-        for (List<Guest> alike : HelperPrechecks.byConnection(subjects.local()))
-            all =
-                    all.thenCombine(
-                            CompletableFuture.supplyAsync(
-                                    () -> helper.connections(alike, targets),
-                                    Thread::startVirtualThread),
-                            (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
-        return all;
-    }
-
-    /// Returns a pending result for each target, with the failures of the previous connection tests.
-    private List<PrecheckResult> pendingConnections() {
-        var results = new ArrayList<>(connections);
-        results.removeIf(PrecheckResult.Unchecked.class::isInstance);
-        for (NodeName target : subjects.targets())
-            results.add(
-                    new PrecheckResult.Unchecked(
-                            PrecheckResult.Unchecked.ALL,
-                            Reason.CONNECTION_PENDING,
-                            Optional.of(target),
-                            ""));
-        return results;
-    }
-
     /// Checks the files. The host facts are published first, so that the scheduler has them before a command that has requested
     /// the prechecks sees the report.
     private List<PrecheckResult> checkFilesAndUpdateFacts(Snapshot snapshot) throws ToolException {
@@ -315,6 +278,7 @@ public final class PrecheckRunner {
         if (!vms.isEmpty())
             tools.reports(PrecheckReport.TYPE)
                     .forEach((other, it) -> results.put(other, it.results()));
+        results.values().forEach(past::addFrom);
         results.put(host, checkFiles(snapshot));
         // `checked` publishes the facts. A new defect counts only after a second check finds it.
         boolean needsConfirmation = facts.checked(snapshot, vms, results);

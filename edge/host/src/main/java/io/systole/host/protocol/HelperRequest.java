@@ -113,6 +113,16 @@ public sealed interface HelperRequest {
         }
     }
 
+    /// Reads what the host offers to guests, and what they need. The answer is a [HostCapabilities].
+    ///
+    /// @param isFresh whether the hypervisor must be asked about the host again
+    record Capabilities(String token, boolean isFresh) implements AboutFiles {
+        @Override
+        public String format() {
+            return "capabilities " + token + " " + isFresh;
+        }
+    }
+
     /// Tries the connections over which the agent would migrate the VM. The answer has a line
     /// `reachable|unreachable|untested HOST REASON` for each host.
     record Connect(String vm, List<String> hosts) implements HelperRequest {
@@ -195,6 +205,8 @@ public sealed interface HelperRequest {
                 case "images" -> images(words);
                 case "follow" -> follow(words);
                 case "domains" -> new Domains(words.remove());
+                case "capabilities" ->
+                        new Capabilities(words.remove(), Boolean.parseBoolean(words.remove()));
                 case "load" -> new Load(words.remove());
                 case "connect" -> new Connect(words.remove(), List.copyOf(words));
                 case "progress" -> new Progress(words.remove());

@@ -152,4 +152,23 @@ class XlDriverTest {
     private static void assertRefused(String cause, Executable request) {
         assertEquals(cause, assertThrows(IOException.class, request).getMessage());
     }
+
+    @Test
+    void guestsGetWhatDomain0Leaves() throws IOException {
+        assertEquals(32768 - 512 - 4096, driver.offer().orElseThrow().memory());
+        xen.xenOptions = "";
+        assertEquals(32768 - 512 - 1024, driver.offer().orElseThrow().memory());
+    }
+
+    @Test
+    void aBroadwellHasAvx2ButNotAvx512() throws IOException {
+        xen.xenOptions +=
+                "\nhw_caps                : bfebfbff:77fef3ff:2c100800:00000121:00000001:001cbfbb:00000000:00000100";
+        xen.host.file("proc/cpuinfo", "vendor_id\t: GenuineIntel\n");
+        var platform = driver.offer().orElseThrow().platform();
+        assertEquals("Intel", platform.vendor());
+        assertEquals(
+                List.of("abm", "adx", "aes", "avx", "avx2"),
+                platform.features().stream().filter(it -> it.startsWith("a")).toList());
+    }
 }

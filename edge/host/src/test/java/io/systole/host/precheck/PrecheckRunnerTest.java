@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.migration.PastMigrations;
 import io.systole.control.migration.PrecheckReport;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.HostPrechecks;
@@ -35,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
@@ -140,6 +142,7 @@ class PrecheckRunnerTest {
                         helper,
                         facts,
                         List::of,
+                        new PastMigrations(),
                         this::snapshot,
                         status,
                         log::add);
@@ -205,19 +208,22 @@ class PrecheckRunnerTest {
     }
 
     @Test
+    @Timeout(30)
     void aSlowConnectionDoesNotHoldUpTheFindingsAboutFiles() {
-        start(
-                "kvm1",
-                request ->
-                        request.startsWith("check") || !firstReport.join().isEmpty()
-                                ? WELL.ask(request)
-                                : "");
+        PrecheckRunner runner =
+                start(
+                        "kvm1",
+                        request ->
+                                request.startsWith("check") || !firstReport.join().isEmpty()
+                                        ? WELL.ask(request)
+                                        : "");
         assertTrue(
                 firstReport
                         .join()
                         .endsWith(
                                 "|web defines 1 www|web found unmanaged|* unchecked connection-pending kvm2"),
                 firstReport::join);
+        while (checks().missed().size() > 1) runner.update();
         assertEquals(
                 List.of(MissedPrecheck.Reason.NO_REPORT),
                 checks().missed().stream().map(MissedPrecheck::reason).toList());

@@ -50,7 +50,8 @@ record QueryRoutes(
             List<LoadReport> loads,
             List<MissedPrecheck> missed,
             List<Autostart> autostarts,
-            List<VmFinding> findings) {}
+            List<VmFinding> findings,
+            Map<String, Long> migrationMillis) {}
 
     List<Route> routes() {
         return List.of(
@@ -154,7 +155,8 @@ record QueryRoutes(
                         loads,
                         found.missed(),
                         found.autostarts(),
-                        found.findings()));
+                        found.findings(),
+                        found.migrationMillis()));
     }
 
     private Data<WhyReport> why(String thing) throws InterruptedException {

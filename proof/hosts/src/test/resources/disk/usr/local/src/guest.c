@@ -13,7 +13,7 @@
  *
  * With BUSY it also rewrites 4 MiB of its memory 18 times a second, and reboots if a page has lost a write.
  *
- * With BIG it first writes to each page of 256 MiB, which then take minutes to migrate at 1 MiB/s. Empty pages take no time.
+ * With BIG it first writes to each page of its MEMORY but 8 MiB. 256 MiB then take minutes to migrate at 1 MiB/s. Empty pages take no time.
  *
  * With STEADY it then keeps writing to them in turn, at 0.4 MiB/s.
  *
@@ -105,7 +105,7 @@ static void sleep(unsigned sweeps) {
 
 void live(void) {
 #if defined BIG || defined STEADY
-    for (volatile unsigned *page = (unsigned *)0x100000; page < (unsigned *)0x10100000; page += 1024) *page = 1;
+    for (volatile unsigned *page = (unsigned *)0x100000; page < (unsigned *)((MEMORY - 7) << 20); page += 1024) *page = 1;
 #endif
     disk(READ);
     ++*boots;

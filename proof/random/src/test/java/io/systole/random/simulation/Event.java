@@ -68,6 +68,10 @@ record Event(Kind kind, List<String> arguments) {
         SUPERVISE,
         /// `VM HOST`: from now on each migration there fails.
         INCOMPATIBLE,
+        /// `NAME=MEBIBYTES…`: from now on the hosts report this memory of hosts and VMs.
+        MEASURE,
+        /// `HOST`: its processor lacks a feature of the others, and all guests have their host's processor.
+        OLD_PROCESSOR,
         /// Time passes until each VM has left its drained host, if it can.
         EXPECT_DRAINS,
         /// `RESOURCE`: it runs, but its monitors fail until it is restarted.

@@ -42,6 +42,8 @@ record EventPlayer(
             case SETTLE,
                     WAIT,
                     WITHOUT,
+                    MEASURE,
+                    OLD_PROCESSOR,
                     FOLLOW_UP,
                     EXPECT_CONTROL,
                     EXPECT_SERVICE,

@@ -63,6 +63,8 @@ final class JudgedCluster {
     private final RequestJudge requests;
     private final StorageJudge storage;
     private final PowerJudge power;
+    private final Hardware hardware;
+    private final HardwareJudge sizes;
     private final EventPlayer player;
     private final ScriptRecorder recorder;
     private final EventLog log = new EventLog();
@@ -91,7 +93,9 @@ final class JudgedCluster {
         dependencies = new DependencyJudge(cluster, layout, health, this::broken);
         delays = new DelayJudge(cluster, layout, health, this::broken);
         crashes = new CrashJudge(cluster, layout, health, this::broken);
-        requests = new RequestJudge(cluster, layout, health, this::broken);
+        hardware = new Hardware(cluster, layout);
+        sizes = new HardwareJudge(cluster, layout, health, hardware, this::broken);
+        requests = new RequestJudge(cluster, layout, health, hardware, this::broken);
         storage = new StorageJudge(cluster, health, this::broken);
         power = new PowerJudge(cluster, layout, health, this::broken);
         checks = new CheckJudge(cluster, this::broken);
@@ -196,6 +200,7 @@ final class JudgedCluster {
         if (members() > members) delays.reset();
         if (members() > members || !cluster.coordinator().equals(dc)) power.historiesRewritten();
         if (health.isSupervised) calls.forEach(this::noticeAbort);
+        hardware.report();
         player.noteFrozen();
         storage.update();
         power.update();
@@ -293,6 +298,8 @@ final class JudgedCluster {
             }
             case WAIT -> pass(event.duration(0));
             case WITHOUT -> health.policy = health.policy.without(Behavior.valueOf(event.text(0)));
+            case MEASURE -> hardware.measure(event.arguments());
+            case OLD_PROCESSOR -> hardware.makeOld(event.host(0));
             case FOLLOW_UP -> followUp();
             case EXPECT_CONTROL -> status.expectControl(event.text(0));
             case EXPECT_SERVICE -> status.expectService();
@@ -325,6 +332,7 @@ final class JudgedCluster {
         plannedAt = now;
         if (plans.size() < transition) plans.add(plan(cib, now, transition));
         lastCheck = plans.get(transition - 1).verdict();
+        sizes.planned(planned, plans.get(transition - 1).graph());
         power.planned(plans.get(transition - 1).graph());
         return plans.get(transition - 1).graph();
     }
@@ -333,6 +341,7 @@ final class JudgedCluster {
         var decision =
                 LiveScheduler.decide(
                         cib, now, health.policy, transition, SchedulerCall.FEATURE_SET);
+        sizes.checkStarts(decision.schedule());
         if (decision.schedule().graph().steps().isEmpty())
             return new Plan(decision.graph(), Optional.empty());
         var found = Invariants.check(cib, now, decision.schedule());
@@ -364,6 +373,7 @@ final class JudgedCluster {
         checks.called(call);
         power.called(call, host);
         if (call.is(Task.START)) {
+            hardware.started(resource, host);
             health.unawaited.remove(resource);
             health.failedStops.remove(resource);
         }
@@ -414,6 +424,7 @@ final class JudgedCluster {
 
     /// Judged by the input of the plan. A host that can't wait any longer may send a VM anywhere.
     private void checkTarget(String vm, NodeName source, NodeName target) {
+        sizes.migrates(vm, source, target);
         boolean isUnfit = PublishedFacts.of(planned, target).contains(vm + " definition-missing ");
         boolean canWait = !health.unclean.contains(source) && !health.leaving.contains(source);
         if (isUnfit && canWait && !health.forced.contains(vm))

@@ -104,6 +104,8 @@ final class RandomSimulation {
                     Kind.INCOMPATIBLE, layout.machines().getLast(), one(cluster.hosts()).name());
         site = Optional.of(new Random(seed + 3)).filter(_ -> seed % 13 < 7);
         if (seed % 13 < 2) judged.apply(Kind.LIMIT_STARTS, 1 + seed % 13);
+        if (seed % 17 < 9 && !layout.hasUtilization()) measure(new Random(seed + 4));
+        if (seed % 19 < 3) judged.apply(Kind.OLD_PROCESSOR, cluster.hosts().getLast().name());
         services = Optional.of(new Random(seed + 2)).filter(_ -> seed % 5 < 2);
         services.ifPresent(choices -> {
             for (String vm : layout.machines())
@@ -114,6 +116,21 @@ final class RandomSimulation {
             if (choices.nextInt(3) == 0)
                 judged.apply(Kind.BREAK_SERVICE, layout.machines().getFirst());
         });
+    }
+
+    /// The hosts differ, and together have between once and three times the memory of the VMs.
+    private void measure(Random choices) {
+        var amounts = new ArrayList<String>();
+        int total = 0;
+        for (String vm : layout.machines()) {
+            int size = 1024 * (1 + choices.nextInt(16));
+            amounts.add(vm + "=" + size);
+            total += size;
+        }
+        int share = Math.ceilDiv(total, cluster.hosts().size());
+        for (SimulatedHost host : cluster.hosts())
+            amounts.add(host.name() + "=" + (share + choices.nextInt(2 * share)));
+        judged.apply(Kind.MEASURE, amounts.toArray());
     }
 
     /// Runs until so many transitions have been carried out.

@@ -24,12 +24,19 @@ final class RequestJudge {
     private final SimulatedCluster cluster;
     private final Layout layout;
     private final Health health;
+    private final Hardware hardware;
     private final Consumer<String> broken;
 
-    RequestJudge(SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
+    RequestJudge(
+            SimulatedCluster cluster,
+            Layout layout,
+            Health health,
+            Hardware hardware,
+            Consumer<String> broken) {
         this.cluster = cluster;
         this.layout = layout;
         this.health = health;
+        this.hardware = hardware;
         this.broken = broken;
     }
 
@@ -133,6 +140,8 @@ final class RequestJudge {
     private boolean canTake(SimulatedHost host, String vm) {
         NodeName name = host.name();
         return host.isUp()
+                && hardware.fits(vm, name)
+                && hardware.isCompatible(vm, name)
                 && !health.drained.contains(name)
                 && !health.leaving.contains(name)
                 && !health.banned.contains(new Health.Place(vm, name))

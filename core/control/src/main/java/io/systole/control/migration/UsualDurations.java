@@ -1,4 +1,4 @@
-package io.systole.control.plan;
+package io.systole.control.migration;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.NodeState;
@@ -7,14 +7,16 @@ import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
 import io.systole.transition.Step;
+import io.systole.transition.Timetable;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Estimates for a timetable how long operations take: the longest duration in the hosts' histories, or else a default.
-final class UsualDurations {
+/// Estimates for a timetable how long operations take: the longest duration in the hosts' histories, or else a default. Migrations
+/// go by a [MigrationEstimate].
+public final class UsualDurations {
     private static final Duration FENCING = Duration.ofSeconds(15);
     private static final Duration MIGRATION = Duration.ofSeconds(30);
     private static final Duration VM_START = Duration.ofSeconds(15);
@@ -26,11 +28,22 @@ final class UsualDurations {
 
     private final Map<Operation, Duration> recorded = new HashMap<>();
     private final Set<String> vms;
+    private final Set<String> migrating = new HashSet<>();
+    private final MigrationEstimate migrations;
 
-    UsualDurations(Schedule plan) {
+    private UsualDurations(Schedule plan, MigrationEstimate migrations) {
+        this.migrations = migrations;
         vms = new HashSet<>(plan.explanation().observation().configured().vms());
+        for (Step step : plan.graph().steps())
+            if (step.operation().isMigration())
+                step.resource().ifPresent(it -> migrating.add(it.id()));
         for (NodeState node : plan.input().cib().status().nodes())
             node.resources().forEach(this::read);
+    }
+
+    public static Timetable timetable(Schedule plan, MigrationEstimate migrations) {
+        return Timetable.of(
+                plan.graph(), new UsualDurations(plan, migrations)::of, _ -> Integer.MAX_VALUE);
     }
 
     private void read(ResourceHistory history) {
@@ -42,7 +55,11 @@ final class UsualDurations {
                         (one, other) -> one.compareTo(other) > 0 ? one : other);
     }
 
-    Duration of(Step step) {
+    private Duration of(Step step) {
+        // After a migration the agent finds nothing to stop.
+        if (step.operation().equals(Task.STOP)
+                && step.resource().filter(it -> migrating.contains(it.id())).isPresent())
+            return OTHER_OPERATION;
         return switch (step.kind()) {
             case PSEUDO -> Duration.ZERO;
             case CLUSTER -> step.isFencing() ? FENCING : Duration.ZERO;
@@ -56,9 +73,10 @@ final class UsualDurations {
     }
 
     private Duration of(String resource, TaskName task) {
+        if (task.equals(Task.MIGRATE_TO)) return migrations.of(resource).orElse(MIGRATION);
         Duration known = recorded.get(new Operation(resource, task));
         if (known != null) return known;
-        if (task.equals(Task.MIGRATE_TO)) return MIGRATION;
+
         if (!task.equals(Task.START) && !task.equals(Task.STOP)) return OTHER_OPERATION;
         if (!vms.contains(resource)) return NON_VM_START_OR_STOP;
         return task.equals(Task.START) ? VM_START : VM_STOP;

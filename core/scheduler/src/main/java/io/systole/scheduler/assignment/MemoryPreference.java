@@ -1,0 +1,121 @@
+package io.systole.scheduler.assignment;
+
+import io.systole.scheduler.capacity.Inseparables;
+import io.systole.scheduler.capacity.MemoryPacking;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.placement.FixedPlacement;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.situation.MeasuredMemory;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// Steers arriving VMs to hosts on which they fit by their [MeasuredMemory]. It only chooses among the nodes that a resource may
+/// use, so it keeps nothing down. Memory that a VM frees in the same transition does not count: its migration may fail.
+///
+/// Resources choose in the order of placement. If one then does not fit, placement is repeated with a [#packing].
+final class MemoryPreference {
+    private final AssignmentContext context;
+    private final MeasuredMemory memory;
+    private final Map<Node, Long> free;
+
+    /// What is free beside the fixed placements.
+    private final Map<Node, Long> initiallyFree;
+
+    /// The hosts that a packing has chosen, by leader. Their memory is taken beforehand.
+    private final Map<Primitive, Node> packed = new HashMap<>();
+
+    private final Set<Primitive> counted = new HashSet<>();
+
+    /// The VMs that can't stay where they are.
+    private final List<MemoryPacking.Item> arrivals = new ArrayList<>();
+
+    private boolean isAnyOverfilling;
+
+    MemoryPreference(
+            AssignmentContext context, Holds holds, Map<MemoryPacking.Item, Node> packing) {
+        this.context = context;
+        this.memory = context.situation.memory();
+        this.free = memory.free();
+        if (memory.counts())
+            for (FixedPlacement it : holds.all()) take(List.of(it.resource()), it.node());
+        this.initiallyFree = new LinkedHashMap<>(free);
+        packing.forEach((item, host) -> {
+            packed.put(item.leader(), host);
+            free.computeIfPresent(host, (_, left) -> left - item.size());
+        });
+    }
+
+    /// Returns `best`, or a better node for the resource and those that must run with it.
+    ///
+    /// @param choices   supplies the nodes that the resource may use, the best first
+    /// @param bestAmong returns the best node that passes a test
+    Node choose(
+            Primitive leader,
+            Node best,
+            Supplier<List<Node>> choices,
+            Function<Predicate<Node>, Optional<Node>> bestAmong) {
+        List<Node> present = context.situation.of(leader).active();
+        if (!memory.counts() || present.contains(best) || counted.contains(leader)) return best;
+        List<Primitive> vms =
+                Inseparables.of(leader, context.constraints).stream()
+                        .filter(it -> !counted.contains(it) && memory.size(it) > 0)
+                        .toList();
+        if (vms.isEmpty()) return best;
+        List<Node> hosts = choices.get();
+        Node reserved = packed.get(leader);
+        if (reserved != null && hosts.contains(reserved)) {
+            counted.addAll(vms);
+            return reserved;
+        }
+        boolean canStay = present.stream().anyMatch(hosts::contains);
+        if (!canStay)
+            arrivals.add(
+                    new MemoryPacking.Item(
+                            leader,
+                            vms.stream().mapToLong(memory::size).sum(),
+                            hosts,
+                            /* canWait= */ !context.situation.isDownOrLosesNode(leader)));
+        Node chosen = best;
+        if (!fits(vms, best) && !(canStay && vms.stream().anyMatch(memory::mayOverfill)))
+            chosen =
+                    bestAmong
+                            .apply(it -> hosts.contains(it) && fits(vms, it))
+                            .or(() ->
+                                    hosts.stream()
+                                            .max(Comparator.comparingLong(it -> left(vms, it))))
+                            .orElse(best);
+        isAnyOverfilling |= !canStay && !fits(vms, chosen);
+        take(vms, chosen);
+        return chosen;
+    }
+
+    private boolean fits(List<Primitive> vms, Node host) {
+        return left(vms, host) >= 0 || memory.need(vms, host) == 0;
+    }
+
+    /// A host without a report is not checked.
+    private long left(List<Primitive> vms, Node host) {
+        return free.getOrDefault(host, Long.MAX_VALUE) - memory.need(vms, host);
+    }
+
+    private void take(List<Primitive> vms, Node host) {
+        counted.addAll(vms);
+        free.computeIfPresent(host, (_, left) -> left - memory.need(vms, host));
+    }
+
+    /// Returns hosts for another attempt; none if all VMs have fitted.
+    Map<MemoryPacking.Item, Node> packing() {
+        return isAnyOverfilling ? MemoryPacking.of(arrivals, initiallyFree) : Map.of();
+    }
+}

@@ -1,0 +1,133 @@
+package io.systole.scheduler.outage;
+
+import io.systole.model.Task;
+import io.systole.scheduler.capacity.Inseparables;
+import io.systole.scheduler.hostfact.MemoryShortfall;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.situation.MeasuredMemory;
+import io.systole.scheduler.situation.NodeCondition;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Compares the starts and migrations of a plan with the [MeasuredMemory] of their hosts.
+public final class MemoryReview {
+    private final ImpactAnalysis analysis;
+    private final Situation situation;
+    private final MeasuredMemory memory;
+
+    /// The VMs that the plan brings to a host on which they take no memory yet.
+    private final Map<Primitive, Node> arrivals = new LinkedHashMap<>();
+
+    MemoryReview(ImpactAnalysis analysis) {
+        this.analysis = analysis;
+        this.situation = analysis.situation();
+        this.memory = situation.memory();
+        if (memory.counts())
+            for (Primitive vm : memory.vms())
+                analysis.assignment()
+                        .node(vm)
+                        .filter(host ->
+                                memory.need(List.of(vm), host) > 0 && has(vm, Task.START, host))
+                        .ifPresent(host -> arrivals.put(vm, host));
+    }
+
+    private boolean has(Primitive vm, Task task, Node host) {
+        return analysis.chosen(vm).stream().anyMatch(it -> it.is(task) && it.isOn(host));
+    }
+
+    /// Returns a hold for each migration that can wait, and whose VM does not fit. The other arrivals get their memory first, and
+    /// then the largest VMs.
+    public List<Hold> holds() {
+        if (arrivals.isEmpty()) return List.of();
+        List<Primitive> voluntary =
+                analysis.migrating().stream()
+                        .filter(it -> arrivals.containsKey(it) && canWait(it))
+                        .sorted(Comparator.comparingLong(it -> -memory.size(it)))
+                        .toList();
+        Map<Node, Long> free = freeBeside(it -> !voluntary.contains(it));
+        var holds = new ArrayList<Hold>();
+        for (Primitive vm : voluntary) {
+            Node target = analysis.assignment().node(vm).orElseThrow();
+            shortfall(List.of(vm), target, free)
+                    .ifPresentOrElse(
+                            it ->
+                                    holds.add(
+                                            new Hold(
+                                                    vm,
+                                                    situation.currentNode(vm).orElseThrow(),
+                                                    Hold.Strength.KEEP_NODE,
+                                                    new HoldReason.LacksMemory(it))),
+                            () ->
+                                    free.computeIfPresent(
+                                            target, (_, left) -> left - memory.size(vm)));
+        }
+        return holds;
+    }
+
+    private boolean canWait(Primitive vm) {
+        NodeCondition source = situation.of(situation.currentNode(vm).orElseThrow());
+        return !source.shuttingDown() && source.isClean() && !memory.mayOverfill(vm);
+    }
+
+    /// Returns what the host lacks for the resource and those that must run with it, beside the plan's other arrivals.
+    public Optional<MemoryShortfall> shortfall(Primitive resource, Node host) {
+        if (!memory.counts() || analysis.assignment().node(resource).equals(Optional.of(host)))
+            return Optional.empty();
+        List<Primitive> vms = Inseparables.of(resource, analysis.constraints().all());
+        return shortfall(vms, host, freeBeside(it -> !vms.contains(it)));
+    }
+
+    /// Returns the hosts that get VMs, and are overfilled when the plan is done.
+    public List<MemoryShortfall> overfills() {
+        Map<Node, Long> free = memory.free();
+        var overfills = new ArrayList<MemoryShortfall>();
+        for (Node host : new LinkedHashSet<>(arrivals.values())) {
+            for (Primitive resident : situation.runningOn(host))
+                if (has(resident, Task.STOP, host) && !has(resident, Task.START, host))
+                    free.computeIfPresent(host, (_, left) -> left + memory.size(resident));
+            shortfall(
+                            arrivals.keySet().stream()
+                                    .filter(it -> arrivals.get(it) == host)
+                                    .toList(),
+                            host,
+                            free)
+                    .ifPresent(overfills::add);
+        }
+        return overfills;
+    }
+
+    private Map<Node, Long> freeBeside(Predicate<Primitive> isCounted) {
+        Map<Node, Long> free = memory.free();
+        arrivals.forEach((vm, host) -> {
+            if (isCounted.test(vm))
+                free.computeIfPresent(host, (_, left) -> left - memory.size(vm));
+        });
+        return free;
+    }
+
+    private Optional<MemoryShortfall> shortfall(
+            List<Primitive> resources, Node host, Map<Node, Long> free) {
+        long needed = memory.need(resources, host);
+        return Optional.ofNullable(free.get(host))
+                .filter(it -> needed > 0 && it < needed)
+                .map(it ->
+                        new MemoryShortfall(
+                                host.name(),
+                                resources.stream()
+                                        .filter(vm -> memory.need(List.of(vm), host) > 0)
+                                        .map(Primitive::id)
+                                        .toList(),
+                                needed,
+                                it));
+    }
+}

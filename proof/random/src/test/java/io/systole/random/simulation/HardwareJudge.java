@@ -1,0 +1,114 @@
+package io.systole.random.simulation;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.MemoryReport;
+import io.systole.control.edit.CibValues;
+import io.systole.control.report.HostPlatform;
+import io.systole.model.Behavior;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.Scheduler;
+import io.systole.simulated.SimulatedCluster;
+import io.systole.transition.Step;
+import io.systole.transition.TransitionGraph;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// No voluntary migration overfills a host, no guest migrates to a processor that lacks its features, and no VM stays down for a
+/// measured limit.
+final class HardwareJudge {
+    private final SimulatedCluster cluster;
+    private final Layout layout;
+    private final Health health;
+    private final Hardware hardware;
+    private final Consumer<String> broken;
+    private Element planned = Element.of("cib");
+
+    /// Whether the plan starts something, or is made while something is down or a host must go. A migration may then serve that.
+    private boolean isEmergency;
+
+    HardwareJudge(
+            SimulatedCluster cluster,
+            Layout layout,
+            Health health,
+            Hardware hardware,
+            Consumer<String> broken) {
+        this.cluster = cluster;
+        this.layout = layout;
+        this.health = health;
+        this.hardware = hardware;
+        this.broken = broken;
+    }
+
+    void planned(Element document, TransitionGraph graph) {
+        planned = document;
+        isEmergency =
+                !startedBy(graph).isEmpty()
+                        || graph.steps().stream()
+                                .anyMatch(
+                                        it -> it.isFencing() || it.key().startsWith("do_shutdown"));
+    }
+
+    /// Compares the plan with one that ignores the measurements.
+    void checkStarts(Schedule plan) {
+        if (!hardware.isMeasured()
+                || layout.machines().stream()
+                        .noneMatch(it -> cluster.running().hosts(it).isEmpty())) return;
+        Schedule.Input input = plan.input();
+        List<String> ours = startedBy(plan.graph());
+        List<String> others =
+                startedBy(
+                        Scheduler.scheduleLive(
+                                        input.cib(),
+                                        input.now(),
+                                        input.policy().without(Behavior.COUNT_MEASURED_MEMORY))
+                                .graph());
+        for (String vm : others)
+            if (layout.machines().contains(vm)
+                    && !ours.contains(vm)
+                    && cluster.running().hosts(vm).isEmpty()
+                    && others.containsAll(ours))
+                broken.accept(vm + " stays down for a measured limit");
+    }
+
+    private List<String> startedBy(TransitionGraph graph) {
+        return graph.steps().stream()
+                .filter(it -> it.kind() == Step.Kind.RESOURCE && it.operation().equals(Task.START))
+                .flatMap(it -> it.resource().stream())
+                .map(Step.ResourceName::id)
+                .filter(layout.singles()::contains)
+                .toList();
+    }
+
+    void migrates(String vm, NodeName source, NodeName target) {
+        if (health.forced.contains(vm) || !cluster.running().runs(vm, source)) return;
+        if (!hardware.isCompatible(vm, target)
+                && hasReported(source, HostPlatform.ATTRIBUTE)
+                && hasReported(target, HostPlatform.ATTRIBUTE))
+            broken.accept(
+                    "%s migrates to %s, whose processor lacks its features".formatted(vm, target));
+        boolean isVoluntary =
+                !health.unclean.contains(source)
+                        && !health.leaving.contains(source)
+                        && !(isEmergency && isBound(vm))
+                        && layout.disks().stream()
+                                .noneMatch(it ->
+                                        it.machine().equals(vm)
+                                                && health.everFaulty.contains(it.resource()));
+        if (isVoluntary
+                && hasReported(target, MemoryReport.ATTRIBUTE)
+                && !hardware.fits(vm, target))
+            broken.accept("%s overfills %s".formatted(vm, target));
+    }
+
+    /// Whether the VM may have to move for the sake of another resource.
+    private boolean isBound(String vm) {
+        return layout.hasPartner(vm)
+                || layout.disks().stream().anyMatch(it -> it.machine().equals(vm));
+    }
+
+    private boolean hasReported(NodeName host, String attribute) {
+        return CibValues.transientAttribute(planned, host, attribute).isPresent();
+    }
+}
