@@ -45,6 +45,9 @@ public sealed interface HostFact {
                 case CPU_FEATURES ->
                         "the processor %s lacks features that its guest uses: %s"
                                 .formatted(where, subject);
+                case NOT_COMPARED ->
+                        "it has just booted, and is yet to be compared with the processor %s"
+                                .formatted(where);
                 case MACHINE_TYPE -> "QEMU %s lacks its machine type %s".formatted(where, subject);
                 case STATE_UNAVAILABLE ->
                         "its TPM state or UEFI variables can't be restored %s (%s)"
@@ -70,11 +73,17 @@ public sealed interface HostFact {
 
         CPU_VENDOR,
         CPU_FEATURES,
-        MACHINE_TYPE;
+        MACHINE_TYPE,
+
+        /// The host lacks something that others have, and the guest has booted only just now.
+        NOT_COMPARED;
 
         /// Whether the defect is one of the [IncompatibleHosts]: it concerns the running guest, and a new one may start on the host.
         public boolean endsWithBoot() {
-            return this == CPU_VENDOR || this == CPU_FEATURES || this == MACHINE_TYPE;
+            return this == CPU_VENDOR
+                    || this == CPU_FEATURES
+                    || this == MACHINE_TYPE
+                    || this == NOT_COMPARED;
         }
 
         /// Whether the VM may work anyway: a guest may run without a disk that was detached, or a bridge that is isolated on

@@ -1,6 +1,7 @@
 package io.systole.cib.status;
 
 import io.systole.model.NodeName;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -11,6 +12,12 @@ public record IncompatibleHosts(Map<NodeName, HostFact.Unfit> defects) {
 
     /// The meta-attribute with the features that the guest did not get when it booted: `TIME avx2,bmi1`.
     public static final String UNUSED_FEATURES = "systole-unused-cpu-features";
+
+    /// The permanent node attribute with what a host offers. Only one that lacks something has it, for the guests that boot while it is away.
+    public static final String SAVED_PLATFORM = "systole-platform";
+
+    /// The time that a host gets to compare its guests, after one of them or another host has booted.
+    public static final Duration COMPARISON = Duration.ofSeconds(10);
 
     /// The entries have the form of [HostFact]s, with the host in place of the VM.
     public static IncompatibleHosts parse(String vm, String value) {

@@ -22,7 +22,8 @@ final class PlatformDiagnostic {
                     .unfitTargets(vm)
                     .forEach((host, defects) -> {
                         for (HostFact.Unfit it : defects)
-                            if (it.defect().endsWithBoot())
+                            if (it.defect().endsWithBoot()
+                                    && it.defect() != HostFact.Defect.NOT_COMPARED)
                                 alike.computeIfAbsent(
                                                 List.of(host, it.defect()), _ -> new ArrayList<>())
                                         .add(MigrationProblem.of(host, it));

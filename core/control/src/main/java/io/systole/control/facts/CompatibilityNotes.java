@@ -38,6 +38,9 @@ public final class CompatibilityNotes {
         platforms.put(host, own);
         this.hosts = List.copyOf(CibValues.clusterNodes(document).keySet());
         this.now = now;
+        for (NodeName it : hosts)
+            CibValues.attribute(document, it, IncompatibleHosts.SAVED_PLATFORM)
+                    .ifPresent(saved -> platforms.putIfAbsent(it, HostPlatform.parse(saved)));
     }
 
     /// Returns the CIB with current notes; `document` itself if they are.
@@ -45,7 +48,7 @@ public final class CompatibilityNotes {
     /// @param guests   by VM
     /// @param rebooted the VMs whose guests are known to have booted since the last call. The histories show more of them
     public Element in(Element document, Map<String, GuestNeeds> guests, Set<String> rebooted) {
-        Element changed = document;
+        Element changed = withSavedPlatform(document);
         for (Element vm : ResourceSettings.all(document).toList()) {
             GuestNeeds needs = guests.get(vm.id());
             if (needs == null) continue;
@@ -79,6 +82,23 @@ public final class CompatibilityNotes {
                 changed = updated;
         }
         return changed;
+    }
+
+    private Element withSavedPlatform(Element document) {
+        Optional<String> saved =
+                CibValues.attribute(document, host, IncompatibleHosts.SAVED_PLATFORM);
+        boolean mayLack =
+                !platforms.values().stream().allMatch(own::includes)
+                        || (saved.isPresent() && platforms.size() < hosts.size());
+        if (!mayLack)
+            return saved.isEmpty()
+                    ? document
+                    : CibValues.withoutAttributeAndEmptyBlock(
+                            document, host, IncompatibleHosts.SAVED_PLATFORM);
+        return saved.equals(Optional.of(own.format()))
+                ? document
+                : CibValues.withAttribute(
+                        document, host, IncompatibleHosts.SAVED_PLATFORM, own.format());
     }
 
     private boolean hasStartedSince(Element document, String vm, String note) {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 public record HostPlatform(
         String vendor, List<String> features, List<String> machines, List<String> models) {
     public static final String ATTRIBUTE = "#systole-platform";
+
     public static final HostPlatform UNKNOWN =
             new HostPlatform("", List.of(), List.of(), List.of());
 

@@ -30,6 +30,7 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
         CPU_VENDOR,
         CPU_FEATURES,
         MACHINE_TYPE,
+        NOT_COMPARED,
         /// The VM does not fit into the measured memory. The scheduler finds this, not a host.
         MEMORY
     }
@@ -60,7 +61,8 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                     STATE_UNAVAILABLE,
                     CPU_VENDOR,
                     CPU_FEATURES,
-                    MACHINE_TYPE ->
+                    MACHINE_TYPE,
+                    NOT_COMPARED ->
                     Optional.of(
                             new HostFact.Unfit(
                                     resource, HostFact.Defect.valueOf(kind.name()), subject));
@@ -82,7 +84,8 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                                     STATE_UNAVAILABLE,
                                     CPU_VENDOR,
                                     CPU_FEATURES,
-                                    MACHINE_TYPE ->
+                                    MACHINE_TYPE,
+                                    NOT_COMPARED ->
                                     asFact().orElseThrow().describe("there");
                             case MEMORY -> subject;
                             case DEFINITION_DIFFERS ->
@@ -111,6 +114,7 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                     "Stop or move other VMs first, or raise the cluster option memory-overcommit if the guests use less than they may.";
             case CPU_VENDOR, CPU_FEATURES ->
                     "The guest might crash there. `systole doctor` shows how to make it fit all hosts.";
+            case NOT_COMPARED -> "Try again in a few seconds.";
             case MACHINE_TYPE -> "Upgrade QEMU on %s.".formatted(host);
             case BRIDGE_MISSING -> "Create the bridge on %s.".formatted(host);
             case STATE_UNAVAILABLE ->

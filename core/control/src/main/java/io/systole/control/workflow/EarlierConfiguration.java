@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// drains, maintenance runs, removals and exchanges of the scheduler continue, and past ones don't begin again. The notes about
 /// failed service checks and about definitions also stay as they are now.
 public final class EarlierConfiguration {
-    /// The node attributes of drains, maintenance runs, shutdowns and forced migrations, which keep their present values.
+    /// The node attributes of drains, maintenance runs, shutdowns, forced migrations and platforms, which keep their present values.
     private static final List<String> UNDER_WAY =
             List.of(
                     "standby",
@@ -30,6 +30,7 @@ public final class EarlierConfiguration {
                     "systole-forced",
                     "systole-reason",
                     "systole-run",
+                    IncompatibleHosts.SAVED_PLATFORM,
                     ClusterShutdown.ATTRIBUTE);
 
     /// The meta-attributes that describe a VM's definition or its running guest, beside its [DefinitionNotes].

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.IncompatibleHosts;
 import io.systole.control.Documents;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.report.HostPlatform;
 import io.systole.control.view.Snapshot;
@@ -72,6 +73,14 @@ class CompatibilityNotesTest {
         assertEquals("xen2 cpu-vendor Intel", noteOn(NEW));
         needs = new GuestNeeds("1", new GuestNeeds.Model("", List.of("sse")), "pc-1");
         assertEquals("", noteOn(NEW));
+    }
+
+    @Test
+    void aHostThatIsAwayCountsWithItsSavedPlatform() {
+        document =
+                CibValues.withAttribute(
+                        document, new NodeName("xen2"), IncompatibleHosts.SAVED_PLATFORM, OLD);
+        assertEquals("xen2 cpu-features avx", noteOn(NEW));
     }
 
     @Test

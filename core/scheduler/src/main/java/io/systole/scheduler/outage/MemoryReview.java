@@ -76,7 +76,22 @@ public final class MemoryReview {
 
     private boolean canWait(Primitive vm) {
         NodeCondition source = situation.of(situation.currentNode(vm).orElseThrow());
-        return !source.shuttingDown() && source.isClean() && !memory.mayOverfill(vm);
+        return !source.shuttingDown()
+                && source.isClean()
+                && !memory.mayOverfill(vm)
+                && !followsPartner(vm);
+    }
+
+    /// Whether the VM must run with a resource that is on its target already, or on its way there.
+    private boolean followsPartner(Primitive vm) {
+        Optional<Node> target = analysis.assignment().node(vm);
+        return Inseparables.of(vm, analysis.constraints().all()).stream()
+                .anyMatch(it ->
+                        situation
+                                .of(it)
+                                .requiredNode()
+                                .or(() -> situation.currentNode(it))
+                                .equals(target));
     }
 
     /// Returns what the host lacks for the resource and those that must run with it, beside the plan's other arrivals.

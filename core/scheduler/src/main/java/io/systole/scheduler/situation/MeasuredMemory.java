@@ -9,16 +9,17 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// The memory of hosts and VMs by the hosts' [MemoryReport]s, in MiB. It counts only where no capacities of memory are in force.
 /// Unlike those, it never keeps a VM down: it steers placement, and prevents migrations that can wait.
@@ -87,14 +88,18 @@ public final class MeasuredMemory {
                                         .anyMatch(it.utilization()::containsKey));
     }
 
-    /// A migrating VM takes its memory on both hosts.
+    /// A migrating VM takes its memory on both hosts, and so may one whose migration has failed.
     private List<Node> occupiedBy(Primitive vm) {
         ResourceActivity activity = situation.of(vm);
-        return activity.requiredNode().isEmpty()
-                ? activity.active()
-                : Stream.concat(activity.active().stream(), activity.requiredNode().stream())
-                        .distinct()
-                        .toList();
+        MigrationState state = activity.migration();
+        List<Node> leftovers = activity.migrations().leftovers();
+        if (state instanceof MigrationState.None && leftovers.isEmpty()) return activity.active();
+        var hosts = new LinkedHashSet<>(activity.active());
+        hosts.addAll(leftovers);
+        state.node().ifPresent(hosts::add);
+        // That state names all hosts, and nearly always for nothing.
+        if (!(state instanceof MigrationState.PossiblyCopying)) hosts.addAll(state.possibleNodes());
+        return List.copyOf(hosts);
     }
 
     /// Whether placement takes these figures into account.

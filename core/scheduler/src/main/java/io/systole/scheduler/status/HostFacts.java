@@ -3,7 +3,6 @@ package io.systole.scheduler.status;
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.DiskJob;
 import io.systole.cib.status.HostFact;
-import io.systole.cib.status.IncompatibleHosts;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.model.Behavior;
 import io.systole.scheduler.hostfact.StartBans;
@@ -27,16 +26,20 @@ final class HostFacts {
     private record Report(Node host, HostFact fact) {}
 
     private final SituationBuilder builder;
+    private final Incompatibilities incompatibilities;
     private final Map<String, List<Report>> reports = new HashMap<>();
 
     private final Map<Primitive, DiskJob> jobs = new HashMap<>();
 
     HostFacts(SituationBuilder builder) {
         this.builder = builder;
+        this.incompatibilities = new Incompatibilities(builder);
     }
 
     /// Collects the facts of the hosts. Call this when it is known which nodes are lost.
     void read() {
+        if (builder.inventoryBuilder.policy().has(Behavior.AVOID_UNFIT_HOSTS))
+            incompatibilities.read();
         for (Node host : builder.inventoryBuilder.nodes())
             if (host.isClusterNode() && builder.of(host).isClean())
                 for (HostFact fact :
@@ -94,9 +97,8 @@ final class HostFacts {
         if (!builder.inventoryBuilder.policy().has(Behavior.AVOID_UNFIT_HOSTS))
             return UnfitHosts.NONE;
         StartBans bans = startBans(vm);
-        Optional<String> incompatible =
-                vm.meta(IncompatibleHosts.ATTRIBUTE)
-                        .filter(_ -> vm.isMigratable() && canHaveFacts(vm));
+        Map<Node, HostFact.Unfit> incompatible =
+                canHaveFacts(vm) ? incompatibilities.of(vm) : Map.of();
         if (reportsAbout(vm).isEmpty() && bans.isEmpty() && incompatible.isEmpty())
             return UnfitHosts.NONE;
         var activity = builder.of(vm);
@@ -114,23 +116,14 @@ final class HostFacts {
                     if (!currentHosts.contains(host))
                         defects.putIfAbsent(host, new ArrayList<>(List.of(defect)));
                 });
-        // A shutdown waits for a repair, but not for another processor.
+        // A shutdown waits for a repair or a comparison, but not for another processor.
         boolean isWorthWaiting =
                 !defects.isEmpty()
+                        || incompatible.values().stream()
+                                .anyMatch(it -> it.defect() == HostFact.Defect.NOT_COMPARED)
                         || currentHosts.stream().noneMatch(it -> builder.of(it).shuttingDown);
-        if (incompatible.isPresent()
-                && currentHosts.stream()
-                        .anyMatch(it ->
-                                builder.of(it).isClean() || builder.of(it).isBeingEvacuated()))
-            IncompatibleHosts.parse(vm.id(), incompatible.get())
-                    .defects()
-                    .forEach((name, defect) ->
-                            builder.inventoryBuilder
-                                    .node(name.value())
-                                    .filter(it -> !currentHosts.contains(it))
-                                    .ifPresent(it ->
-                                            defects.computeIfAbsent(it, _ -> new ArrayList<>())
-                                                    .add(defect)));
+        incompatible.forEach((host, defect) ->
+                defects.computeIfAbsent(host, _ -> new ArrayList<>()).add(defect));
         // Migrations to the unfit hosts are forbidden only if the VM can stay where it is instead.
         return new UnfitHosts(
                 defects,

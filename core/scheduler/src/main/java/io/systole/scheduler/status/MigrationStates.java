@@ -319,8 +319,11 @@ final class MigrationStates {
         Node host = activity.active.getFirst();
         if (!(isGivenUp || isNotMigrating) || !builder.of(host).shuttingDown) return false;
         if (isGivenUp) return true;
-        // The deadline matters only if a migration has failed, and none has succeeded since.
-        if (failedTargets.stream().allMatch(AvoidedTarget::hasMigratedSince)) return false;
+        // The deadline matters only if a migration to a remaining host has failed, and none has
+        // succeeded since.
+        if (failedTargets.stream()
+                .allMatch(it -> it.hasMigratedSince() || !builder.of(it.target()).online))
+            return false;
         Instant lastRetry =
                 ShutdownDeadline.of(host, builder.inventoryBuilder.options()).lastRetry();
         if (!builder.inventoryBuilder.now().isBefore(lastRetry)) return true;

@@ -84,7 +84,10 @@ class WhyTest {
                 List.of(
                         new Told(
                                 "domU2 stops on xen2.",
-                                List.of("xen2 is on standby", "xen1 is on standby"))),
+                                List.of(
+                                        "xen2 is on standby",
+                                        "xen1 is on standby",
+                                        "all hosts are on standby; to stop the whole cluster, use `systole shutdown` instead"))),
                 reported(explain(cluster).why("domU2")));
     }
 

@@ -1,6 +1,7 @@
 package io.systole.host.facts;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.IncompatibleHosts;
 import io.systole.cib.status.MemoryReport;
 import io.systole.control.CibStore;
 import io.systole.control.edit.CibValues;
@@ -34,9 +35,6 @@ public final class CapabilityReporter {
 
     /// After this time a definition that was edited by hand is noticed.
     private static final Duration INTERVAL = Duration.ofSeconds(30);
-
-    /// The time that the other hosts get to compare their guests with this host after its reboot.
-    private static final Duration COMPARISON = Duration.ofSeconds(10);
 
     private final NodeName host;
     private final RootHelper helper;
@@ -148,7 +146,7 @@ public final class CapabilityReporter {
         if (comparedAt.isEmpty()
                 && !HostPlatform.all(document).values().stream()
                         .allMatch(found.platform()::includes))
-            comparedAt = Optional.of(now.now().plus(COMPARISON));
+            comparedAt = Optional.of(now.now().plus(IncompatibleHosts.COMPARISON));
         var rebooted = new HashSet<String>();
         found.guests()
                 .forEach((vm, needs) -> {

@@ -113,6 +113,11 @@ final class ImpactJudge {
         if (isOrderedToStop(resource)) return Optional.of(Necessity.ORDERED_STOP);
         boolean canLeave =
                 mayMigrate(resource)
+                        && activity.unfit().defects().keySet().stream()
+                                .noneMatch(it ->
+                                        activity.unfit().isIncompatible(it)
+                                                && place(resource)
+                                                        .equals(Optional.of(it.name().value())))
                         && interruption.startsElsewhere()
                         && !facts.hadTimeToLeave(home);
         if (interruption.by() == ResourceFate.Cause.FENCING && !canLeave)

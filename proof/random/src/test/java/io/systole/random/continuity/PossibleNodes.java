@@ -55,6 +55,7 @@ final class PossibleNodes {
                         && !condition.maintenance()
                         && facts.isReachable(node);
         return isHealthy
+                && !facts.of(resource).unfit().isIncompatible(node)
                 && !isDiscouraged(resource, node)
                 && !meetsAvoidedResource(resource, node)
                 && hasCapacity(resource, node);

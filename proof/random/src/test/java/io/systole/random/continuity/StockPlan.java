@@ -139,6 +139,8 @@ final class StockPlan {
         if (isMigrating || isInDoubt(resource) || awaitsFitHost(resource))
             return includes(resource, Task.STOP) || !targets.isEmpty();
         return targets.stream().anyMatch(activity.unfit()::exclude)
+                || (includes(resource, Task.MIGRATE_FROM)
+                        && targets.stream().anyMatch(activity.unfit()::isIncompatible))
                 || targets.stream().anyMatch(it -> lacksPartner(resource, it))
                 || (facts.isHealthy(resource)
                         && activity.migrations().avoided().stream()
