@@ -135,7 +135,7 @@ final class Tables {
                             status     | quorum edit report view workflow . text migration load
                             why        | report view text
                             vm         | definition edit report view migration
-                            request    | quorum definition edit report view workflow text migration why vm
+                            request    | quorum definition edit report view workflow text migration why vm status
                             plan       | edit report view workflow text status request migration
                             execution  | quorum edit report view workflow . text history status request plan
                             comparison |
@@ -222,7 +222,7 @@ final class Tables {
                     """
                     cib        | . document config status rule xml validation patch secret
                     transition | . xml
-                    scheduler  | . transfer migrationhistory hostfact service observe verification explain outage
+                    scheduler  | . transfer migrationhistory hostfact service observe verification explain outage storage
                     simulator  | . remedy audit
                     control    | . secret quorum definition edit report view workflow access text xen migration facts trace history replication load status why vm request plan execution comparison review diagnosis balance output
                     http       | . json client

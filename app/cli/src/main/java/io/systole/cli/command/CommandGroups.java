@@ -45,7 +45,9 @@ public final class CommandGroups {
                     new Group(
                             "Analyze files and simulate",
                             List.of("simulate", "audit", "review", "dev", "conformance")),
-                    new Group("Set up", List.of("scheduler", "completion", "help")));
+                    new Group(
+                            "Set up",
+                            List.of("scheduler", "declare-capacity", "completion", "help")));
 
     private CommandGroups() {}
 

@@ -29,6 +29,7 @@ final class Hardware {
 
     private final Set<NodeName> oldHosts = new HashSet<>();
     private final Map<String, NodeName> bootHosts = new HashMap<>();
+    private Element reportedFor = Element.of("cib");
 
     Hardware(SimulatedCluster cluster, Layout layout) {
         this.cluster = cluster;
@@ -84,7 +85,8 @@ final class Hardware {
 
     /// To be called whenever time has passed.
     void report() {
-        if (memory.isEmpty() && oldHosts.isEmpty()) return;
+        if ((memory.isEmpty() && oldHosts.isEmpty()) || cluster.document() == reportedFor) return;
+        reportedFor = cluster.document();
         for (SimulatedHost it : cluster.hosts()) {
             NodeName host = it.name();
             if (!it.isUp() || !CibValues.isOnline(cluster.document(), host)) continue;

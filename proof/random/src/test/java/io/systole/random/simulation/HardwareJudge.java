@@ -92,10 +92,13 @@ final class HardwareJudge {
                 !health.unclean.contains(source)
                         && !health.leaving.contains(source)
                         && !(isEmergency && isBound(vm))
+                        && !mayRepairColocation(vm)
                         && layout.disks().stream()
                                 .noneMatch(it ->
                                         it.machine().equals(vm)
-                                                && health.everFaulty.contains(it.resource()));
+                                                && (health.everFaulty.contains(it.resource())
+                                                        || health.everFailed.contains(
+                                                                it.resource())));
         if (isVoluntary
                 && hasReported(target, MemoryReport.ATTRIBUTE)
                 && !hardware.fits(vm, target))
@@ -106,6 +109,13 @@ final class HardwareJudge {
     private boolean isBound(String vm) {
         return layout.hasPartner(vm)
                 || layout.disks().stream().anyMatch(it -> it.machine().equals(vm));
+    }
+
+    /// A failure may have broken one of its colocations.
+    private boolean mayRepairColocation(String vm) {
+        return layout.hasPartner(vm)
+                && health.everFailed.stream()
+                        .anyMatch(it -> it.equals(vm) || layout.arePartners(it, vm));
     }
 
     private boolean hasReported(NodeName host, String attribute) {

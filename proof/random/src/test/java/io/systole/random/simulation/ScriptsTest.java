@@ -52,7 +52,7 @@ class ScriptsTest {
                     CHECK_ABSENT_GUESTS         | crash-is-noticed-at-once | the crash of db waits for its monitor
                     CHECK_ABSENT_GUESTS         | reported-crash-aborts-a-migration | s longer than in an idle cluster
                     TRY_TARGETS_IN_TURN         | drain-tries-each-target | web could leave its drained host, but stays
-                    AWAIT_STORAGE               | storage-is-awaited-despite-a-clean-up-and-a-drain | does not wait for its storage
+                    AWAIT_STORAGE               | storage-is-awaited-despite-a-clean-up-and-a-drain | nfs:#: is stopped
                     KEEP_LAST_COPY              | drain-waits-for-a-resync | the only current copy of r# is stopped
                     AWAIT_SERVICE_IN_BACKGROUND | recovery-does-not-wait-for-a-service | the start of db blocks the cluster
                     """)
