@@ -170,7 +170,12 @@ final class ReplanningLoop {
             Holds holds = best.plan().holds().with(/* more= */ List.of(), bans);
             if (holds.equals(best.plan().holds())) break;
             Result other = planCandidate(holds);
-            List<Holds.Ban> useful = TargetRotation.usefulIn(other.plan().feasible(), bans);
+            List<Primitive> tooLarge =
+                    other.plan().feasible().memory().holds().stream().map(Hold::resource).toList();
+            List<Holds.Ban> useful =
+                    TargetRotation.usefulIn(other.plan().feasible(), bans).stream()
+                            .filter(it -> !tooLarge.contains(it.resource()))
+                            .toList();
             // If the bans keep a VM from migrating at all, try again without that VM's bans.
             if (useful.size() < bans.size()) bans = useful;
             else if (other.plan()

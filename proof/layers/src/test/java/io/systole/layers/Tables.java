@@ -68,7 +68,7 @@ final class Tables {
                     remote       | inventory situation placement plan planning
                     fencing      | inventory migrationhistory situation placement plan planning notification
                     dependency   | inventory situation drift constraint placement need plan planning
-                    precedence   | inventory situation constraint placement need plan planning
+                    precedence   | inventory situation constraint placement need plan planning migrationhistory
                     ordering     | inventory situation constraint placement need plan planning notification precedence
                     graph        | inventory transfer migrationhistory situation placement plan
                     outage       | inventory transfer migrationhistory hostfact situation drift constraint placement need plan capacity

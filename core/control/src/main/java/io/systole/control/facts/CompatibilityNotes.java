@@ -78,8 +78,11 @@ public final class CompatibilityNotes {
                             IncompatibleHosts.ATTRIBUTE,
                             incompatible(vm, needs, unused).format());
             // Two hosts with a guest of the same VM would overwrite each other's notes without end.
-            if (updated != changed && ActiveOnHost.hosts(document, vm.id()).equals(List.of(host)))
-                changed = updated;
+            if (updated != changed
+                    && ActiveOnHost.hosts(document, vm.id()).stream()
+                            .filter(it -> CibValues.isOnline(document, it))
+                            .toList()
+                            .equals(List.of(host))) changed = updated;
         }
         return changed;
     }

@@ -36,9 +36,14 @@ public final class MemoryReview {
             for (Primitive vm : memory.vms())
                 analysis.assignment()
                         .node(vm)
-                        .filter(host ->
-                                memory.need(List.of(vm), host) > 0 && has(vm, Task.START, host))
+                        .filter(host -> memory.need(List.of(vm), host) > 0 && arrives(vm))
                         .ifPresent(host -> arrivals.put(vm, host));
+    }
+
+    /// The last steps of a migration may be left for a later transition.
+    private boolean arrives(Primitive vm) {
+        return analysis.chosen(vm).stream()
+                .anyMatch(it -> it.is(Task.START) || it.is(Task.MIGRATE_TO));
     }
 
     private boolean has(Primitive vm, Task task, Node host) {

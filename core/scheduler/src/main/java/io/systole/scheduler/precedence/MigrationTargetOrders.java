@@ -7,12 +7,14 @@ import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.plan.Relation;
+import io.systole.scheduler.situation.MeasuredMemory;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,42 @@ public record MigrationTargetOrders(PlanDraft draft, Situation situation, Assign
         var probesForRoom = probesForRoom();
         for (Resource resource : assignment.topLevel())
             resource.forEachPrimitive(it -> add(it, probesForRoom));
+        if (situation.memory().counts()) awaitUnrecordedMigrations();
+    }
+
+    /// After the loss of the DC, a VM may be on its way to any host until its probe is back. A migration waits for that probe if its
+    /// target has too little measured memory for both.
+    private void awaitUnrecordedMigrations() {
+        MeasuredMemory memory = situation.memory();
+        List<Primitive> unrecorded =
+                memory.vms().stream()
+                        .filter(it ->
+                                situation.of(it).migration()
+                                        instanceof MigrationState.PossiblyCopying)
+                        .toList();
+        if (unrecorded.isEmpty()) return;
+        Map<Node, Long> free = memory.free();
+        for (Primitive vm : memory.vms())
+            assignment
+                    .node(vm)
+                    .ifPresent(host ->
+                            free.computeIfPresent(
+                                    host, (_, left) -> left - memory.need(List.of(vm), host)));
+        List<Action> probes =
+                unrecorded.stream()
+                        .flatMap(it -> draft.actionsOf(it).stream())
+                        .filter(Action::isProbe)
+                        .toList();
+        for (Primitive vm : memory.vms())
+            if (draft.moveOf(vm) instanceof MoveKind.Live(var from, var to, var _)
+                    && situation.of(from).isClean()
+                    && !situation.of(from).shuttingDown()
+                    && free.getOrDefault(to, Long.MAX_VALUE) < memory.need(unrecorded, to))
+                draft.newest(vm, Task.MIGRATE_TO, from)
+                        .ifPresent(migration ->
+                                probes.forEach(it ->
+                                        draft.relate(
+                                                it, migration, OrderFlag.PLAIN, OrderFlag.YIELDS)));
     }
 
     /// Returns, by node, the probes of the resources that seem to be down, and would take room.
