@@ -100,6 +100,9 @@ class UnequalHostsIT {
     @Order(3)
     void aGuestGoesOnlyToAHostThatHasItsFeaturesAndItsMachineType() {
         for (String guest : List.of("db", "web", "mail", "second", "third")) cluster.disable(guest);
+        // An operation would fail while libvirtd restarts.
+        until("all guests are off", () -> guestsOn("xen2").isEmpty() && guestsOn("xen3").isEmpty());
+        cluster.untilIdle();
         domains.host("xen2").run("pretend-processor Nehalem");
         domains.host("xen3").run("pretend-processor Westmere pc-i440fx-7.0");
         define("aes", "xen1", model("Westmere"));
@@ -138,6 +141,7 @@ class UnequalHostsIT {
                         .run(
                                 "virsh dumpxml %1$s | sed '/<vendor>/d' >/shared/%1$s.live"
                                         .formatted(it)));
+        cluster.untilIdle();
         var verdicts = new HashSet<Boolean>();
         for (String processor :
                 List.of("Conroe", "IvyBridge", "Skylake-Server", "Opteron_G5", "EPYC-Rome")) {
