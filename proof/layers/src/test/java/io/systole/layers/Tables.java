@@ -61,7 +61,7 @@ final class Tables {
                     plan         | inventory
                     planning     | inventory situation drift constraint placement plan
                     probe        | inventory transfer migrationhistory situation placement plan planning
-                    migration    | inventory migrationhistory service situation drift placement plan probe hostfact
+                    migration    | inventory migrationhistory service situation drift placement plan probe
                     recurring    | inventory migrationhistory alarm situation drift placement plan planning
                     notification | inventory situation placement plan planning
                     operation    | inventory migrationhistory situation drift constraint placement plan planning migration recurring notification

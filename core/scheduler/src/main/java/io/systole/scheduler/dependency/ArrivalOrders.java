@@ -109,7 +109,7 @@ record ArrivalOrders(
 
     private boolean migrates(Primitive user, Node to) {
         var activity = situation.of(user);
-        return activity.migratable() && !activity.active().equals(List.of(to));
+        return activity.canMigrateTo(to) && !activity.active().equals(List.of(to));
     }
 
     /// Makes the dependant wait for the members of a cloned group on its node, if only some members can start. The clone's own

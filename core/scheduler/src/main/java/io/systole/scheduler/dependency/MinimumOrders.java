@@ -136,8 +136,10 @@ final class MinimumOrders {
     private boolean restartsAnyway(Primitive user) {
         if (!situation.isServing(user) || rollingRestart.isRedefined(user)) return true;
         var activity = situation.of(user);
-        return !activity.migratable()
-                && assignment.node(user).filter(it -> !activity.active().contains(it)).isPresent();
+        return assignment
+                .node(user)
+                .filter(it -> !activity.active().contains(it) && !activity.canMigrateTo(it))
+                .isPresent();
     }
 
     /// Returns the event to wait for. For a group with a member that has no node, that is this member's event, because the group

@@ -74,10 +74,7 @@ public final class MigrationDecision {
         if (drift.agentChanged(resource)) return Optional.of(Hindrance.AGENT_CHANGED);
         if (activity.halfDone().isPresent() && mustStopWithoutQuorum(resource))
             return Optional.of(Hindrance.NO_QUORUM);
-        // A VM that can stay where it is gets a hold instead.
-        if (activity.unfit().isIncompatible(to)
-                && !activity.unfit().areExcluded()
-                && activity.requiredNode().isEmpty()) return Optional.of(Hindrance.INCOMPATIBLE);
+        if (!activity.canMigrateTo(to)) return Optional.of(Hindrance.INCOMPATIBLE);
         var source = assignment.of(from);
         if (source.unclean() && !source.isBeingEvacuated())
             return Optional.of(Hindrance.SOURCE_UNCLEAN);

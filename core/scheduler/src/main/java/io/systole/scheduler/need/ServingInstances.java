@@ -134,7 +134,7 @@ public final class ServingInstances {
                 || !isUp(primitive, task)
                 || !willBeUp(primitive, task)) return false;
         boolean stays = activity.active().equals(List.of(to.get()));
-        boolean leavesLive = primitive.isMigratable() && activity.migratable();
+        boolean leavesLive = primitive.isMigratable() && activity.canMigrateTo(to.get());
         return stays || leavesLive;
     }
 

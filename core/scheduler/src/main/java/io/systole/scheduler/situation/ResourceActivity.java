@@ -104,4 +104,12 @@ public record ResourceActivity(
     public boolean isActive() {
         return !active.isEmpty();
     }
+
+    /// Whether a move to the node can be live. An incompatible host counts only if the VM can't stay, because otherwise it gets a hold.
+    public boolean canMigrateTo(Node target) {
+        return migratable
+                && (!unfit.isIncompatible(target)
+                        || unfit.areExcluded()
+                        || requiredNode().isPresent());
+    }
 }
