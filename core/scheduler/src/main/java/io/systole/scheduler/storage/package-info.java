@@ -3,4 +3,3 @@
 package io.systole.scheduler.storage;
 
 import org.jspecify.annotations.NullMarked;
-
