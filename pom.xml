@@ -6,7 +6,7 @@
 
   <groupId>io.systole</groupId>
   <artifactId>systole</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
 
   <name>Systole</name>
@@ -37,12 +37,16 @@
     <module>proof/scenarios</module>
     <module>proof/bench</module>
     <module>proof/random</module>
+    <module>proof/soak</module>
     <module>proof/layers</module>
     <module>proof/hosts</module>
     <module>proof/page</module>
   </modules>
 
   <properties>
+    <!-- The release. bin/version adds the commit, for all programs and packages. -->
+    <revision>0.9.0</revision>
+
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- A fixed time stamp, so that the same sources make the same jars. -->
@@ -434,6 +438,25 @@
     </pluginManagement>
 
     <plugins>
+      <!-- Without this, `mvn install` would leave ${revision} in the installed POMs, where Maven 3 can't resolve it. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Finds an installed JDK 25 by itself, so Maven may run on an older one. Where there is none the build
            stops here. The plugin has no message of its own to set, but Maven prints the id of the execution that
            failed: so the id is the advice. -->

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.systole</groupId>
     <artifactId>systole</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -57,7 +57,6 @@
           <archive>
             <manifest>
               <addClasspath>true</addClasspath>
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               <mainClass>io.systole.operator.Main</mainClass>
             </manifest>
           </archive>

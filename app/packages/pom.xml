@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.systole</groupId>
     <artifactId>systole</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -68,7 +68,6 @@
                 <argument>${project.basedir}/../schedulerd/${build.folder}/scheduler</argument>
                 <argument>${project.basedir}/../operator/${build.folder}</argument>
                 <argument>${project.basedir}/../cli/${build.folder}</argument>
-                <argument>${project.version}</argument>
                 <argument>${project.build.directory}</argument>
                 <argument>${lit-html.version}</argument>
               </arguments>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.systole</groupId>
     <artifactId>systole</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -89,6 +89,11 @@
               <dependency>
                 <groupId>io.systole</groupId>
                 <artifactId>systole-random</artifactId>
+                <version>${project.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>io.systole</groupId>
+                <artifactId>systole-soak</artifactId>
                 <version>${project.version}</version>
               </dependency>
               <dependency>

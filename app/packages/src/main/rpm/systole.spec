@@ -6,6 +6,7 @@
 %global debug_package %{nil}
 %global _build_id_links none
 %global source_date_epoch_from_changelog 0
+%global use_source_date_epoch_as_buildtime 1
 # What every rpm can unpack.
 %global _binary_payload w3.gzdio
 %global _buildhost systole

@@ -331,7 +331,7 @@ export let Maintenance;
 /**
  * `host` is the one that serves the page.
  *
- * @typedef {{user: string, mayChange: boolean, reason: (string|undefined), host: (string|undefined)}}
+ * @typedef {{user: string, mayChange: boolean, reason: (string|undefined), host: (string|undefined), version: string}}
  */
 export let Session;
 

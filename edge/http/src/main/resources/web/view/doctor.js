@@ -1,5 +1,6 @@
 import {html, nothing} from '../lib/lit-html/lit-html.js';
 import {ask} from '../live/answers.js';
+import {page} from '../live/page.js';
 import * as api from '../model/api.js';
 import {command as commandLine} from '../model/commands.js';
 import {many} from '../model/words.js';
@@ -15,7 +16,7 @@ export function doctor() {
     const {value, problem} = ask('doctor', undefined, PACE);
     const findings = /** @type {?Array<!api.Finding>} */ (value?.findings ?? null);
     return html`<header class="head"><h1>${findings ? count(findings) : problem ? 'Not examined' : 'Examining the cluster'}</h1>
-            <p>The versions that are installed are compared only by the command, on a host.</p>${command(commandLine('doctor'))}</header>
+            <p>${page.session ? `This is Systole ${page.session.version}. ` : ''}On a host, the command also checks which schedulers are in use.</p>${command(commandLine('doctor'))}</header>
         ${problem ? html`<p class="warn">${problem.detail}</p>` : nothing}
         <ol class="findings">${(findings ?? []).map(finding)}</ol>`;
 }

@@ -19,7 +19,7 @@ const VIEWS = {
 /** @return {!Object} */
 export function topLine() {
     const {cluster, route, session} = page;
-    return html`<header class="top"><a class="mark" href="#overview">${LOGO}Systole <i>${cluster?.name}</i></a>
+    return html`<header class="top"><a class="mark" href="#overview" title=${session ? `Systole ${session.version}` : nothing}>${LOGO}Systole <i>${cluster?.name}</i></a>
         <nav aria-label="Views">${Object.keys(VIEWS).map((view) => html`<a href="#${view}"
             aria-current=${route.view === view ? 'page' : 'false'}>${VIEWS[view]}</a>`)}</nav>
         <div class="tools"><label class="find">${icon('find')}<span class="unseen">Find a VM</span><input id="find"

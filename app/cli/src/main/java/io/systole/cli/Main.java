@@ -17,6 +17,7 @@ import io.systole.cli.simulate.AuditCommand;
 import io.systole.cli.simulate.Simulate;
 import io.systole.control.text.CommandAliases;
 import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.SystoleVersion;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -131,8 +132,7 @@ public final class Main implements Runnable {
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            var version = Main.class.getPackage().getImplementationVersion();
-            return new String[] {"systole " + (version == null ? "(built from source)" : version)};
+            return new String[] {"systole " + SystoleVersion.read()};
         }
     }
 }

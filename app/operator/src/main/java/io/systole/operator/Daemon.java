@@ -4,6 +4,7 @@ import static io.systole.operator.PeriodicTask.startThread;
 
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.LossDelay;
+import io.systole.host.protocol.RootHelper;
 import io.systole.http.ServedCluster;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -18,6 +19,7 @@ import io.systole.pacemaker.live.LiveCluster;
 import io.systole.pacemaker.tools.CorosyncTimeouts;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.SystoleVersion;
 import io.systole.pacemaker.tools.ToolException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,7 +103,16 @@ final class Daemon {
         startThread(
                 "host",
                 () ->
-                        new HostTasks(thisHost.awaitName(), cluster, tools, tasks, clock, log)
+                        new HostTasks(
+                                        thisHost.awaitName(),
+                                        cluster,
+                                        () -> cluster.problem().isEmpty(),
+                                        tools,
+                                        RootHelper.ofThisHost(),
+                                        tasks,
+                                        clock,
+                                        log,
+                                        PeriodicTask::start)
                                 .start(balancer));
         new PeriodicTask(
                         "memory",
@@ -146,7 +157,8 @@ final class Daemon {
                         named -> named.orElse(Policy.PACEMAKER),
                         new JournalReader(JOURNAL_DIRECTORY),
                         thisHost.name().map(NodeName::value).orElse(""),
-                        thisHost::name);
+                        thisHost::name,
+                        SystoleVersion.read());
         Path stateDirectory = JOURNAL_DIRECTORY.resolveSibling("");
         var service =
                 new ApiService(

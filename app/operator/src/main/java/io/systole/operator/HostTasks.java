@@ -1,10 +1,14 @@
 package io.systole.operator;
 
+import io.systole.control.Cluster;
+import io.systole.control.edit.CibValues;
 import io.systole.control.migration.PastMigrations;
 import io.systole.control.migration.PrecheckResult;
 import io.systole.control.replication.CopyRepairer;
 import io.systole.control.replication.GuestFollower;
+import io.systole.control.report.HostSignals;
 import io.systole.control.report.TaskFailure;
+import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
 import io.systole.host.definition.HelperDefinitions;
 import io.systole.host.facts.CapabilityReporter;
@@ -19,29 +23,33 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.operator.PeriodicTask.Pause;
 import io.systole.pacemaker.live.FailingTasks;
-import io.systole.pacemaker.live.LiveCluster;
 import io.systole.pacemaker.live.ReportReader;
 import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.SystoleVersion;
 import io.systole.pacemaker.tools.ToolException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The [PeriodicTask]s by which `systoled` supervises its own host and publishes the host's reports.
 ///
 /// They pause while the connection to Pacemaker is lost, because the CIB may then be out of date.
+///
+/// @param starter runs a task forever
 record HostTasks(
         NodeName host,
-        LiveCluster cluster,
+        Cluster cluster,
+        BooleanSupplier isConnected,
         PacemakerTools tools,
+        RootHelper helper,
         FailingTasks tasks,
         InstantSource clock,
-        Consumer<String> log) {
-
-    private static final RootHelper HELPER = RootHelper.ofThisHost();
+        Consumer<String> log,
+        Consumer<PeriodicTask> starter) {
 
     /// Starts all tasks. Each call of `tasks.task(name, recovery)` creates an independent status, which logs and publishes
     /// the failures reported to it, and logs `recovery` at the next success. Most tasks have two, possibly with one name:
@@ -57,6 +65,7 @@ record HostTasks(
         measureAndBalance(balancer);
         powerOffAfterShutdown();
         publishFailures();
+        publishVersion();
     }
 
     /// Starts a task whose step is skipped while Pacemaker is unreachable.
@@ -65,15 +74,15 @@ record HostTasks(
     /// @param recovery the sentence to log when the step succeeds again
     private void repeat(
             String name, Pause pause, String consequence, String recovery, Runnable step) {
-        new PeriodicTask(
+        starter.accept(
+                new PeriodicTask(
                         name,
                         pause,
                         tasks.task(name, recovery),
                         consequence,
                         () -> {
-                            if (cluster.problem().isEmpty()) step.run();
-                        })
-                .start();
+                            if (isConnected.getAsBoolean()) step.run();
+                        }));
     }
 
     private PastMigrations superviseMigrations() {
@@ -81,7 +90,7 @@ record HostTasks(
                 new MigrationReporter(
                         host,
                         tools,
-                        new LocalHypervisor(HELPER),
+                        new LocalHypervisor(helper),
                         tasks.task(
                                 "hypervisor", "The progress of migrations is no longer missing."),
                         log);
@@ -99,7 +108,7 @@ record HostTasks(
         String recovery = "Xen's domains are listed again.";
         var monitor =
                 new XenDomainMonitor(
-                        HELPER, tools, cluster::document, clock, tasks.task("xen", recovery), log);
+                        helper, tools, cluster::document, clock, tasks.task("xen", recovery), log);
         repeat(
                 "xen",
                 Pause.of(Duration.ofSeconds(1)),
@@ -112,7 +121,7 @@ record HostTasks(
         String recovery = "This host's domains are reported again.";
         var reporter =
                 new FactReporter(
-                        host, tools, HELPER, this::snapshot, tasks.task("facts", recovery), log);
+                        host, tools, helper, this::snapshot, tasks.task("facts", recovery), log);
         repeat(
                 "facts",
                 reporter::pause,
@@ -128,7 +137,7 @@ record HostTasks(
                 new GuestFollower(
                         host,
                         cluster,
-                        new HelperDefinitions(HELPER, cluster),
+                        new HelperDefinitions(helper, cluster),
                         vm -> reports.precheckReports(cluster.document()).areCopiesEqual(vm),
                         clock,
                         tasks.task(
@@ -155,7 +164,7 @@ record HostTasks(
         String recovery = "This host's memory and processor are reported again.";
         var reporter =
                 new CapabilityReporter(
-                        host, tools, HELPER, cluster, tasks.task("capabilities", recovery));
+                        host, tools, helper, cluster, tasks.task("capabilities", recovery));
         repeat(
                 "capabilities",
                 Pause.of(CapabilityReporter.PAUSE),
@@ -171,7 +180,7 @@ record HostTasks(
                         host,
                         cluster,
                         vm -> cluster.cleanUp(vm, host),
-                        new HelperDefinitions(HELPER, cluster),
+                        new HelperDefinitions(helper, cluster),
                         clock,
                         tasks.task("definitions", "This host's definitions are up to date again."),
                         log);
@@ -212,23 +221,23 @@ record HostTasks(
                 new PrecheckRunner(
                         host,
                         tools,
-                        HELPER,
+                        helper,
                         facts,
                         findings,
                         past,
                         this::snapshot,
                         tasks.task("checks", recovery),
                         log);
-        new PeriodicTask(
+        starter.accept(
+                new PeriodicTask(
                         "checks",
                         Pause.of(PrecheckRunner.PAUSE),
                         tasks.task("checks", recovery),
                         "Migrations are not checked beforehand",
                         () -> {
-                            if (cluster.problem().isPresent()) runner.forget();
+                            if (!isConnected.getAsBoolean()) runner.forget();
                             else if (!capabilities.delaysRefill(snapshot())) runner.update();
-                        })
-                .start();
+                        }));
     }
 
     private void measureAndBalance(Balancer balancer) {
@@ -236,7 +245,7 @@ record HostTasks(
                 new LoadReporter(
                         host,
                         tools,
-                        HELPER,
+                        helper,
                         Path.of("/proc"),
                         tasks.task("load", "The load of this host is measured again."));
         repeat(
@@ -252,13 +261,38 @@ record HostTasks(
 
     private void powerOffAfterShutdown() {
         String recovery = "Nothing keeps this host from powering off any more.";
-        var task = new PowerOffTask(host, tools, HELPER, tasks.task("poweroff", recovery), log);
+        var task = new PowerOffTask(host, tools, helper, tasks.task("poweroff", recovery), log);
         repeat(
                 "poweroff",
                 Pause.of(Duration.ofSeconds(2)),
                 "A shutdown does not power this host off",
                 recovery,
                 () -> task.step(snapshot()));
+    }
+
+    private void publishVersion() {
+        String version = SystoleVersion.read();
+        String recovery = "This host's version is published again.";
+        TaskStatus status = tasks.task("version", recovery);
+        repeat(
+                "version",
+                Pause.of(Duration.ofSeconds(10)),
+                "This host's version is not published",
+                recovery,
+                () -> {
+                    try {
+                        if (CibValues.hasJoined(cluster.document(), host)
+                                && HostSignals.DAEMON.isNew(
+                                        host, version, tools.reports(HostSignals.DAEMON)))
+                            tools.publish(HostSignals.DAEMON, version);
+                        status.succeeded();
+                    } catch (ToolException failure) {
+                        status.failed(
+                                "This host's version is not published (%s)."
+                                        .formatted(failure.getMessage()),
+                                "Check `systemctl status pacemaker`.");
+                    }
+                });
     }
 
     private void publishFailures() {

@@ -143,7 +143,9 @@ final class MissedHistory {
                             .minus(kept)
                             .atStartOfDay()
                             .toInstant(ZoneOffset.UTC);
-            for (JournalGap gap : journal.unknownSince(oldest)) {
+            List<JournalGap> gaps = journal.unknownSince(oldest);
+            answered.removeIf(it -> !gaps.contains(it.gap));
+            for (JournalGap gap : gaps) {
                 var request = new GapRequest(host, gap);
                 if (answered.contains(request)) continue;
                 String path =

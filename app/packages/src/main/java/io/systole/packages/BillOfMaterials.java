@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -39,8 +38,8 @@ public final class BillOfMaterials {
 
     private BillOfMaterials() {}
 
-    /// @param arguments Maven's bill, the directory of the jars, the package's version, lit-html's version, and the output
-    /// directory
+    /// @param arguments Maven's bill, the directory of the jars, the package's version, lit-html's version, the output
+    /// directory, and the time of the sources in seconds since 1970
     public static void main(String[] arguments)
             throws IOException, MalformedJson, NoSuchAlgorithmException {
         var maven = (Map<?, ?>) JsonReader.read(Files.readString(Path.of(arguments[0])));
@@ -51,7 +50,12 @@ public final class BillOfMaterials {
         Path directory = Path.of(arguments[4]);
         Files.writeString(
                 directory.resolve("sbom.cdx.json"),
-                Json.write(bill(maven, arguments[2], components)));
+                Json.write(
+                        bill(
+                                maven,
+                                arguments[2],
+                                Instant.ofEpochSecond(Long.parseLong(arguments[5])),
+                                components)));
         Files.writeString(directory.resolve("THIRD-PARTY-NOTICES"), Notices.of(components));
     }
 
@@ -156,7 +160,7 @@ public final class BillOfMaterials {
     }
 
     private static Map<String, Object> bill(
-            Map<?, ?> maven, String version, List<Component> components) {
+            Map<?, ?> maven, String version, Instant time, List<Component> components) {
         String self = "pkg:generic/systole@" + version.replace("+", "%2B");
         var product =
                 new TreeMap<String, Object>(
@@ -186,16 +190,15 @@ public final class BillOfMaterials {
         var bill = new LinkedHashMap<String, Object>();
         bill.put("bomFormat", "CycloneDX");
         bill.put("specVersion", text(maven, "specVersion"));
-        bill.put("serialNumber", "urn:uuid:" + UUID.randomUUID());
+        bill.put(
+                "serialNumber",
+                "urn:uuid:"
+                        + UUID.nameUUIDFromBytes(
+                                (self + packaged).getBytes(StandardCharsets.UTF_8)));
         bill.put("version", 1);
         bill.put(
                 "metadata",
-                new TreeMap<>(
-                        Map.of(
-                                "timestamp",
-                                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-                                "component",
-                                product)));
+                new TreeMap<>(Map.of("timestamp", time.toString(), "component", product)));
         bill.put("components", components.stream().map(Component::entry).toList());
         bill.put("dependencies", dependencies);
         return bill;

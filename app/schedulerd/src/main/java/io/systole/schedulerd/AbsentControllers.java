@@ -21,6 +21,7 @@ final class AbsentControllers {
     /// Records since when each controller has been absent, and returns a host that scheduling should still wait for. Call
     /// it for each request.
     Optional<String> awaited(Element document, Instant now) {
+        absentSince.keySet().retainAll(hostsIn(document));
         Optional<String> awaited = Optional.empty();
         for (Element state : document.child("status").map(Element::children).orElse(List.of())) {
             String host = state.attribute("uname", "");
@@ -42,6 +43,13 @@ final class AbsentControllers {
                 && isYes(state.attribute("in_ccm", ""))
                 && !isYes(state.attribute("crmd", ""))
                 && state.attribute("expected", "").equals("member");
+    }
+
+    static List<String> hostsIn(Element document) {
+        return document.children("status")
+                .flatMap(it -> it.children("node_state"))
+                .map(it -> it.attribute("uname", ""))
+                .toList();
     }
 
     /// Interprets `in_ccm` or `crmd`. Since Pacemaker 2.1.7 they hold a timestamp for true, and 0 for false.

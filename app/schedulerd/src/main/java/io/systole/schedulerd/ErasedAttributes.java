@@ -34,6 +34,7 @@ final class ErasedAttributes {
                         .filter(PacemakerVersion::recordsFeatureSetOfEachHost)
                         .isPresent();
         if (!isConclusive) return Optional.empty();
+        erasedSince.keySet().retainAll(AbsentControllers.hostsIn(document));
         Optional<String> awaited = Optional.empty();
         for (Element state : document.child("status").map(Element::children).orElse(List.of())) {
             String host = state.attribute("uname", "");

@@ -4,6 +4,7 @@ import io.systole.pacemaker.handover.SchedulerAnnouncer;
 import io.systole.pacemaker.libqb.Syslog;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.SystoleVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,13 +43,8 @@ public final class Main {
         Thread serving = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(daemon, serving)));
         SchedulerAnnouncer.begin(
-                new PacemakerTools(Programs.ofThisHost()), version(), log::warning);
+                new PacemakerTools(Programs.ofThisHost()), SystoleVersion.read(), log::warning);
         daemon.run();
-    }
-
-    private static String version() {
-        String version = Main.class.getPackage().getImplementationVersion();
-        return version == null ? "built-from-source" : version;
     }
 
     /// Handles a termination signal: the serving thread closes the service and ends the process.

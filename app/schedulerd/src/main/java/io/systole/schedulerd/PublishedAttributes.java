@@ -3,9 +3,11 @@ package io.systole.schedulerd;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
 import io.systole.control.report.SchedulerNotice;
+import io.systole.control.trace.PresentNames;
 import io.systole.pacemaker.tools.NodeAttributes;
 import io.systole.scheduler.observe.UnconfirmedFailureState;
 import io.systole.scheduler.outage.HeldResource;
+import io.systole.scheduler.service.ServiceWait;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,8 +62,13 @@ record PublishedAttributes(NodeAttributes attributes) {
                                 attributes.set(failure.node().value(), name, count.toString()));
     }
 
-    private static boolean isOurs(String name) {
-        return name.startsWith(PREFIX) || name.startsWith(SchedulerNotice.PREFIX);
+    /// `check-guest` ends the wait for a service itself, unless it is killed. So that attribute is deleted here once its VM is gone.
+    private static boolean isOurs(String name, Element document) {
+        String wait = ServiceWait.attribute("");
+        return name.startsWith(PREFIX)
+                || name.startsWith(SchedulerNotice.PREFIX)
+                || (name.startsWith(wait)
+                        && PresentNames.in(document).lacks(name.substring(wait.length())));
     }
 
     private static Map<Place, String> published(Element document) {
@@ -72,7 +79,7 @@ record PublishedAttributes(NodeAttributes attributes) {
                         state.children("transient_attributes")
                                 .flatMap(Element::selfAndDescendants)
                                 .filter(pair -> pair.is("nvpair"))
-                                .filter(pair -> isOurs(pair.attribute("name", "")))
+                                .filter(pair -> isOurs(pair.attribute("name", ""), document))
                                 .forEach(pair ->
                                         published.put(
                                                 new Place(

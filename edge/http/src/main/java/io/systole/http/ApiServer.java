@@ -63,6 +63,7 @@ public final class ApiServer implements AutoCloseable {
                         queries,
                         users,
                         cluster.host(),
+                        cluster.version(),
                         user -> operated(cluster, user));
         var guard = new RequestGuard(new CallerIdentifier(authenticator, users));
         var javalin =

@@ -17,10 +17,12 @@ import java.util.function.Supplier;
 /// @param past    the past CIBs, for the history
 /// @param name    the cluster's name, if the CIB has none
 /// @param host    the cluster host on which the server runs, if any
+/// @param version that of Systole in the server
 public record ServedCluster(
         Cluster cluster,
         InstantSource time,
         Function<Optional<Policy>, Policy> policy,
         PastCibs past,
         String name,
-        Supplier<Optional<NodeName>> host) {}
+        Supplier<Optional<NodeName>> host,
+        String version) {}

@@ -64,7 +64,8 @@ final class TestServer implements AutoCloseable {
                                 named -> named.orElse(Policy.CONTINUITY),
                                 cluster,
                                 "test",
-                                () -> Optional.of(new NodeName("kvm1"))),
+                                () -> Optional.of(new NodeName("kvm1")),
+                                "0.9.0"),
                         List.of(listener),
                         new FakeSignIn());
         url = scheme + "://localhost:" + server.port();

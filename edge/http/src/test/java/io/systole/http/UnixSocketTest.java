@@ -67,7 +67,8 @@ class UnixSocketTest {
                         _ -> Policy.CONTINUITY,
                         cluster,
                         "test",
-                        Optional::empty);
+                        Optional::empty,
+                        "0.9.0");
         try (var server =
                         ApiServer.start(
                                 served, List.of(new Listener.UnixSocket(path)), new ThisUser());
@@ -98,7 +99,8 @@ class UnixSocketTest {
                         _ -> Policy.CONTINUITY,
                         cluster,
                         "test",
-                        Optional::empty);
+                        Optional::empty,
+                        "0.9.0");
         var socket = new Listener.UnixSocket(directory.resolve("api.sock"));
         var server = ApiServer.start(served, List.of(socket), Authenticator.REJECT_ALL);
         server.listen(new Listener.Loopback(0));
@@ -119,7 +121,8 @@ class UnixSocketTest {
                         _ -> Policy.CONTINUITY,
                         cluster,
                         "test",
-                        Optional::empty);
+                        Optional::empty,
+                        "0.9.0");
         var own = new OperatedCluster(cluster, new StoppedTime(), _ -> Policy.CONTINUITY);
         var local = new LocalServer(directory.resolve("api.sock"));
         var display = new Display(70, Tool.CRMSH, false, true, Optional.of(ZoneId.of("Etc/GMT+5")));

@@ -5,6 +5,7 @@ import io.systole.http.Authenticator;
 import io.systole.http.Listener;
 import io.systole.http.ServedCluster;
 import io.systole.model.Policy;
+import io.systole.pacemaker.tools.SystoleVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.logging.Level;
@@ -33,7 +34,8 @@ public final class DevServer implements AutoCloseable {
                                 /* policy= */ named -> named.orElse(Policy.CONTINUITY),
                                 recentCibs,
                                 /* name= */ title,
-                                /* host= */ Optional::empty),
+                                /* host= */ Optional::empty,
+                                SystoleVersion.read()),
                         List.of(new Listener.Loopback(port)),
                         // The loopback port needs no sign-in, so no password is valid.
                         Authenticator.REJECT_ALL);

@@ -154,7 +154,8 @@ class HistoryOfTroubleTest extends SimulatedCommands {
                                 _ -> Policy.CONTINUITY,
                                 new JournalReader(directory),
                                 "test",
-                                Optional::empty),
+                                Optional::empty,
+                                "0.9.0"),
                         List.of(new Listener.Loopback(0)),
                         Authenticator.REJECT_ALL)) {
             for (String source : List.of(journal, " --server http://127.0.0.1:" + server.port())) {

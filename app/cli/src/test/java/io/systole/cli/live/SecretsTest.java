@@ -72,7 +72,8 @@ class SecretsTest extends SimulatedCommands {
                                 _ -> Policy.CONTINUITY,
                                 new JournalReader(directory),
                                 "test",
-                                Optional::empty),
+                                Optional::empty,
+                                "0.9.0"),
                         List.of(new Listener.Loopback(0)),
                         Authenticator.REJECT_ALL);
     }

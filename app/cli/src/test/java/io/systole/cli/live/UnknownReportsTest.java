@@ -112,7 +112,8 @@ class UnknownReportsTest extends SimulatedCommands {
                         _ -> Policy.CONTINUITY,
                         new JournalReader(journal),
                         "test",
-                        Optional::empty);
+                        Optional::empty,
+                        "0.9.0");
         try (var server =
                 ApiServer.start(
                         served, List.of(new Listener.Loopback(0)), Authenticator.REJECT_ALL)) {

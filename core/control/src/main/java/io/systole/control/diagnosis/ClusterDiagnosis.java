@@ -35,6 +35,7 @@ public final class ClusterDiagnosis {
                     PlatformDiagnostic::examine,
                     LoadDiagnostic::examine,
                     InstallationDiagnostic::examine,
+                    VersionDiagnostic::examine,
                     ConstraintDiagnostic::examine,
                     CloneDiagnostic::examine,
                     MountDiagnostic::examine,

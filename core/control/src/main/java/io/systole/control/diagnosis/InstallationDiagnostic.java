@@ -9,7 +9,7 @@ import io.systole.model.Policy;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Finds installation problems for `systole doctor`: mixed schedulers or versions, and a `systoled` that is disabled or has
+/// Finds installation problems for `systole doctor`: mixed schedulers or releases of Pacemaker, and a `systoled` that is disabled or has
 /// failing tasks.
 final class InstallationDiagnostic {
     private InstallationDiagnostic() {}
@@ -56,19 +56,6 @@ final class InstallationDiagnostic {
                                     .formatted(NameList.and(stock)),
                             "Only the DC's scheduler is used, and the DC can change. Pacemaker's own interrupts what the policy continuity protects.",
                             NextStep.Known.USE_SYSTOLE.with(stock.getFirst())));
-        List<String> versions =
-                schedulers.stream()
-                        .flatMap(host -> host.systole().stream())
-                        .distinct()
-                        .sorted()
-                        .toList();
-        if (versions.size() > 1)
-            found.accept(
-                    Finding.advice(
-                            "The hosts have different versions of Systole: %s."
-                                    .formatted(NameList.and(versions)),
-                            "Only the DC's scheduler is used.",
-                            NextStep.Known.SCHEDULER_STATUS.with()));
     }
 
     /// Compares the Pacemaker versions of the hosts, by their attribute `#feature-set`.

@@ -6,6 +6,7 @@ import io.systole.control.trace.HostEvent;
 import io.systole.control.trace.NewOperationFinder;
 import io.systole.control.trace.PastOperation;
 import io.systole.control.trace.Presence;
+import io.systole.control.trace.PresentNames;
 import io.systole.control.trace.ResourceTraces;
 import io.systole.model.Task;
 import java.time.Instant;
@@ -76,5 +77,14 @@ final class ClusterChanges {
                 removed,
                 traces.takeEndedDowntimes(),
                 checks.in(document, found));
+    }
+
+    /// Forgets the resources and hosts that are gone.
+    void retain(PresentNames present) {
+        operations.retain(present);
+        alarms.retain(present);
+        traces.retain(present);
+        membership.retain(present);
+        checks.retain(present);
     }
 }

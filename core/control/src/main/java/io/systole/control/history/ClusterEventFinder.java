@@ -7,8 +7,10 @@ import io.systole.cib.status.MigrationReport;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
+import io.systole.control.trace.Downtime;
 import io.systole.control.trace.HostEvent;
 import io.systole.control.trace.PastOperation;
+import io.systole.control.trace.PresentNames;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -34,6 +36,8 @@ public final class ClusterEventFinder {
     /// The latest CIB that was passed in.
     private Element last;
 
+    private List<Downtime> endedDowntimes = List.of();
+
     /// The resources whose migration has failed and has no [MigrationReport] yet, by transition key. The report follows within
     /// seconds, or never.
     private final Map<String, String> unexplained = new HashMap<>();
@@ -48,12 +52,18 @@ public final class ClusterEventFinder {
     /// Advances to the next CIB, and returns the events since the previous one.
     public List<ClusterEvent> after(Element document, Instant now) {
         var events = new ArrayList<ClusterEvent>();
-        if (!CibValues.hasSameConfiguration(last, document)) events.addAll(drains(document));
+        if (!CibValues.hasSameConfiguration(last, document)) {
+            events.addAll(drains(document));
+            var present = PresentNames.in(document);
+            changes.retain(present);
+            unexplained.values().removeIf(present::lacks);
+        }
         Map<String, MigrationReport> reports = MigrationReport.all(document);
         last = document;
         // `ClusterChanges` finds what is new in this CIB. The rest of this method turns that into
         // events.
         var news = changes.in(document, now);
+        endedDowntimes = news.downtimes();
         for (HostEvent event : news.hosts()) {
             events.add(new ClusterEvent.MembershipChanged(event.host(), event.what()));
             if (!event.resources().isEmpty()) events.add(wentDown(event, now));
@@ -70,6 +80,11 @@ public final class ClusterEventFinder {
         for (FalseAlarm alarm : news.alarms())
             events.add(new ClusterEvent.AlarmRefuted(alarm.resource(), alarm.host()));
         return events;
+    }
+
+    /// Returns the downtimes that have ended with the latest CIB.
+    public List<Downtime> endedDowntimes() {
+        return endedDowntimes;
     }
 
     private List<ClusterEvent> drains(Element document) {

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.trace.PastOperation;
+import io.systole.control.trace.PresentNames;
 import io.systole.control.workflow.FailedCheckNotes;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,6 +54,10 @@ final class FailedCheckTracker {
         var ended = new ArrayList<>(before.stream().map(FailedCheck::resource).toList());
         notedFailures.forEach(it -> ended.remove(it.resource()));
         return new News(failed, ended);
+    }
+
+    void retain(PresentNames present) {
+        latestFailureByVm.keySet().removeIf(present::lacks);
     }
 
     /// Records the failure as its VM's latest, and returns true, unless one at least as late is known.

@@ -3,6 +3,7 @@ package io.systole.control.history;
 import io.systole.cib.document.Element;
 import io.systole.cib.secret.Secrets;
 import io.systole.control.trace.PastOperation;
+import io.systole.control.trace.PresentNames;
 import io.systole.model.NodeName;
 import io.systole.model.StepNumber.Note.MonitorRetry;
 import java.util.HashMap;
@@ -33,6 +34,10 @@ final class FalseAlarmFinder {
                                 place.resource(),
                                 place.host(),
                                 Secrets.of(document).maskedIn(alarm.failure().orElseThrow())));
+    }
+
+    void retain(PresentNames present) {
+        open.keySet().removeIf(it -> present.lacks(it.resource, it.host));
     }
 
     /// Whether the monitor's note has the repetition number (`question`) 0.

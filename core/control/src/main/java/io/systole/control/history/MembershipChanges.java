@@ -6,6 +6,7 @@ import io.systole.cib.xml.CibReader;
 import io.systole.control.edit.CibValues;
 import io.systole.control.trace.HostEvent;
 import io.systole.control.trace.HostEvent.Kind;
+import io.systole.control.trace.PresentNames;
 import io.systole.control.trace.ResourceTraces;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
@@ -43,6 +44,12 @@ final class MembershipChanges {
 
     MembershipChanges(ResourceTraces traces) {
         this.traces = traces;
+    }
+
+    void retain(PresentNames present) {
+        states.keySet().retainAll(present.hosts());
+        lastOnline.keySet().retainAll(present.hosts());
+        lastHeard.keySet().retainAll(present.hosts());
     }
 
     void heardOf(NodeName host, Instant at) {

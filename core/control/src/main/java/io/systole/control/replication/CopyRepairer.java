@@ -157,6 +157,7 @@ public final class CopyRepairer {
         reports.values().stream()
                 .filter(it -> !it.needsFetch())
                 .forEach(it -> attempts.remove(it.vm()));
+        attempts.keySet().retainAll(reports.keySet());
         fetchDue(reports);
         findings =
                 reports.values().stream()

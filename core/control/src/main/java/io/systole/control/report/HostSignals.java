@@ -7,11 +7,10 @@ import java.util.Optional;
 /// The [ReportType]s whose text is a single value.
 public final class HostSignals {
     /// The version of Systole, published by each scheduler daemon that is Systole's.
-    public static final ReportType<String> SCHEDULER =
-            new ReportType<>(
-                    "systole-scheduler",
-                    (_, text) -> Optional.of(text).filter(it -> !it.isEmpty()),
-                    it -> it);
+    public static final ReportType<String> SCHEDULER = version("systole-scheduler");
+
+    /// The version of a running `systoled`. Those before 0.9 don't publish it.
+    public static final ReportType<String> DAEMON = version("systole-version");
 
     /// A counter. Raising it on any host makes all hosts repeat their prechecks.
     public static final ReportType<Long> CHECK_REQUEST =
@@ -37,5 +36,10 @@ public final class HostSignals {
                                 .filter(it -> it.matches("\\d{1,12}"))
                                 .map(it -> Instant.ofEpochSecond(Long.parseLong(it))),
                 it -> Long.toString(it.getEpochSecond()));
+    }
+
+    private static ReportType<String> version(String attribute) {
+        return new ReportType<>(
+                attribute, (_, text) -> Optional.of(text).filter(it -> !it.isEmpty()), it -> it);
     }
 }

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 public record ReportAttributes(Map<String, Map<String, String>> values, Optional<String> error) {
     /// The types of report that each snapshot contains. Implementations of `Cluster` and the API pass them on without
     /// knowing their formats, and every user of the API can read them.
-    public static final List<ReportType<?>> TYPES = List.of(LoadReport.TYPE);
+    public static final List<ReportType<?>> TYPES =
+            List.of(LoadReport.TYPE, HostSignals.DAEMON, HostSignals.SCHEDULER);
 
     /// For a saved CIB, or a simulated cluster without daemons.
     public static final ReportAttributes NONE = new ReportAttributes(Map.of(), Optional.empty());

@@ -37,6 +37,7 @@ public final class NextStep {
         FENCE_DEVICES("stonith_admin --list-registered"),
         MAINTENANCE_STATUS("systole maintenance status"),
         SCHEDULER_STATUS("systole scheduler status"),
+        RESTART_SCHEDULER("ssh {0} systole scheduler restart"),
         PACEMAKER_VERSIONS("crm_mon --one-shot --show-detail"),
         DAEMON_STATUS("ssh {0} systemctl status systoled"),
         ENABLE_DAEMON("systemctl enable --now systoled"),

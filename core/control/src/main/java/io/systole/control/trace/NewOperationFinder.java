@@ -75,6 +75,13 @@ public final class NewOperationFinder {
         return found;
     }
 
+    public void retain(PresentNames present) {
+        known.keySet().removeIf(it -> present.lacks(it.resource, it.host));
+        lastSeen.values()
+                .removeIf(it ->
+                        !present.hosts().contains(new NodeName(it.attribute("uname", it.id()))));
+    }
+
     /// Returns the elements without those that both lists begin or end with.
     private static List<Element> changed(List<Element> before, List<Element> now) {
         int from = 0;

@@ -120,6 +120,11 @@ public final class ResourceTrace {
 
     // ---- Changes.
 
+    void retainHosts(Set<NodeName> hosts) {
+        presences.keySet().retainAll(hosts);
+        withoutDefinition.retainAll(hosts);
+    }
+
     void lose(NodeName host, Instant at) {
         stops.remove(host);
         starts.remove(host);

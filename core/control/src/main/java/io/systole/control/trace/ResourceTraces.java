@@ -121,4 +121,12 @@ public final class ResourceTraces {
     public List<Downtime> openDowntimes() {
         return traces.values().stream().flatMap(it -> it.downtime().stream()).toList();
     }
+
+    public void retain(PresentNames present) {
+        traces.keySet().removeIf(present::lacks);
+        traces.values().forEach(it -> it.retainHosts(present.hosts()));
+        lostHosts.keySet().retainAll(present.hosts());
+        leftHosts.retainAll(present.hosts());
+        lastFacts.keySet().retainAll(present.hosts());
+    }
 }

@@ -32,4 +32,8 @@ public final class ComparisonCache {
                                         DomainComparison.images(defined),
                                         DomainComparison.between(defined, other)));
     }
+
+    public void clear() {
+        latest.clear();
+    }
 }

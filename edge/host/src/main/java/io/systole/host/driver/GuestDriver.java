@@ -53,6 +53,9 @@ public interface GuestDriver {
 
     GuestKind kind();
 
+    /// Frees what the driver remembers about domains, of which some may be gone for good.
+    void clearCaches();
+
     /// Returns empty if the driver can't find that out.
     default Optional<Offer> offer() throws IOException {
         return Optional.empty();

@@ -178,4 +178,9 @@ public final class GuestDrivers {
     public void removeLeftover(int id, String name) throws IOException {
         xl.removeLeftover(id, name);
     }
+
+    public void clearCaches() {
+        xl.clearCaches();
+        libvirt.values().forEach(GuestDriver::clearCaches);
+    }
 }

@@ -158,6 +158,11 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
     }
 
     @Override
+    public void clearCaches() {
+        comparisons.clear();
+    }
+
+    @Override
     public Inspection inspect(Map<String, Definition> definitions) throws IOException {
         LibvirtGuests.Answer answer = guests.running(uri, definitions.keySet());
         var inspected = new LinkedHashMap<String, InspectedGuest>();

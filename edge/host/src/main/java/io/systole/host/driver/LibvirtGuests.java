@@ -100,7 +100,8 @@ public final class LibvirtGuests {
                 seen.put(name, new Seen(before.stamp, before.at, now, before.domain));
             } else changed.put(name, stamp.get());
         }
-        seen.values().removeIf(it -> Duration.between(it.confirmed, now).compareTo(MAX_AGE) > 0);
+        seen.values()
+                .removeIf(it -> Duration.between(it.confirmed, now).compareTo(ENDED_MAX_AGE) > 0);
         return changed.isEmpty()
                 ? new Answer(running, Map.of())
                 : query(uri, changed, running, now);

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Reads and caches this host's copies of VM definitions. A file is read again only when it has changed. Thread-safe.
@@ -61,6 +62,11 @@ public final class LocalDefinitions {
 
     public Optional<Entry> read(String file, Definition.Kind kind) throws IOException {
         return mounts.access(Path.of(file), () -> load(file, kind));
+    }
+
+    /// Forgets all other files.
+    public void retain(Set<String> files) {
+        cache.keySet().retainAll(files);
     }
 
     private Optional<Entry> load(String file, Definition.Kind kind) throws IOException {

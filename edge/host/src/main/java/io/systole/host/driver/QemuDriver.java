@@ -41,6 +41,12 @@ final class QemuDriver extends LibvirtDriver {
     }
 
     @Override
+    public void clearCaches() {
+        super.clearCaches();
+        statusFiles.clear();
+    }
+
+    @Override
     Migration migration(String domain) {
         return statusFiles.migration(domain);
     }

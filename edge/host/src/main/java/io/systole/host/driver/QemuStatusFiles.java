@@ -48,6 +48,10 @@ final class QemuStatusFiles {
         }
     }
 
+    void clear() {
+        seen.clear();
+    }
+
     /// Returns empty if the domain has ended. The file is parsed again only when it has changed.
     private Optional<Seen> read(String domain) throws IOException {
         Path file = directory.statusFile(domain);

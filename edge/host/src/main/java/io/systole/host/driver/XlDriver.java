@@ -56,6 +56,11 @@ final class XlDriver implements GuestDriver {
     }
 
     @Override
+    public void clearCaches() {
+        migrations.clear();
+    }
+
+    @Override
     public GuestKind kind() {
         return GuestKind.XL;
     }

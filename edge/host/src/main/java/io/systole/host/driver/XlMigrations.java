@@ -93,6 +93,11 @@ final class XlMigrations {
                 /* pause= */ Duration.ZERO);
     }
 
+    /// The rate of a running migration is then measured anew.
+    void clear() {
+        starts.clear();
+    }
+
     /// Aborts a migration by killing its transport, after which `xl` resumes the guest.
     ///
     /// That is not safe during the final handshake, because `xl` would not know where the guest is. The handshake comes

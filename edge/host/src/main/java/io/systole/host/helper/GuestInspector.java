@@ -43,6 +43,11 @@ final class GuestInspector {
         this.saver = saver;
     }
 
+    /// Any thread may call this.
+    void clearCache() {
+        comparisons.clear();
+    }
+
     /// Inspects those of the VMs that run here, and begins the saves that are due.
     ///
     /// @return the lines of [GuestReportFormat] and [PrecheckFormat]

@@ -43,6 +43,7 @@ import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +54,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The root helper's request handler, which carries out each [HelperRequest] of `systoled`. Thread-safe.
@@ -235,15 +237,36 @@ public final class HelperService implements RootHelper {
                                 () -> Duration.between(confirmed, now).abs().compareTo(RECENT) < 0);
         if (configured == null || !isCacheValid) {
             var tools = new PacemakerTools(programs);
+            ConfiguredVms former = configured;
             configured =
                     new ConfiguredVms(
                             tools.withoutStatus(),
                             configured == null ? new NodeName(tools.thisNode()) : configured.host,
                             now);
             token = requestToken.orElse("");
+            if (former != null && !former.all().equals(configured.all()))
+                forgetRemovedVms(former, configured);
         }
         if (requestToken.isPresent()) confirmed = now;
         return configured;
+    }
+
+    private void forgetRemovedVms(ConfiguredVms former, ConfiguredVms present) {
+        definitions.retain(
+                present.all().stream().map(ConfiguredVms::file).collect(Collectors.toSet()));
+        drivers.clearCaches();
+        inspector.clearCache();
+        try {
+            // The script `check-guest` keeps two files for each VM.
+            for (Hypervisor.Guest vm : former.all())
+                if (present.find(vm.resource()).isEmpty())
+                    for (String prefix : List.of("systole-domain-", "systole-check-"))
+                        Files.deleteIfExists(
+                                root.resolve("run/resource-agents", prefix + vm.resource()));
+            keeper.deleteUnusedLocks();
+        } catch (IOException harmless) {
+            // These small files then stay until the host reboots.
+        }
     }
 
     /// Runs the prechecks. First it installs or removes libvirt's hook, depending on whether a VM needs it.

@@ -8,10 +8,10 @@ import io.systole.model.GuestCapability;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /// The [Hypervisor] of this host, which watches and steers its migrations through the root helper.
@@ -23,7 +23,7 @@ public final class LocalHypervisor implements Hypervisor {
     private final Path log;
 
     /// The queries that have exceeded [#QUERY_TIMEOUT], by resource.
-    private final Map<String, CompletableFuture<Job>> slowQueries = new HashMap<>();
+    private final Map<String, CompletableFuture<Job>> slowQueries = new ConcurrentHashMap<>();
 
     public LocalHypervisor(RootHelper helper) {
         this(helper, AgentErrors.USUAL_LOG);
@@ -50,7 +50,14 @@ public final class LocalHypervisor implements Hypervisor {
         query.copy()
                 .completeOnTimeout(late, QUERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
-        if (!query.isDone()) return late;
+        if (!query.isDone()) {
+            // The migration may end before the next call.
+            var _ =
+                    query.thenRunAsync(
+                            () -> slowQueries.remove(guest.resource(), query),
+                            CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
+            return late;
+        }
         slowQueries.remove(guest.resource(), query);
         return query.join();
     }

@@ -1,6 +1,7 @@
 package io.systole.host.state;
 
 import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.systole.host.files.MountGuard.Access;
@@ -36,11 +37,11 @@ record HelperDirectories(Path root) {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
-    /// Runs an action while no other process runs one of the same name.
+    /// Runs an action while no other process runs one of the same name. The lock file shows the time of its last use.
     <T> T exclusively(String name, Access<T> action) throws IOException {
         Path file = untilReboot(name + ".lock");
         createDirectory(file.resolveSibling(""));
-        try (var channel = FileChannel.open(file, CREATE, WRITE);
+        try (var channel = FileChannel.open(file, CREATE, WRITE, TRUNCATE_EXISTING);
                 var _ = channel.lock()) {
             return action.run();
         }

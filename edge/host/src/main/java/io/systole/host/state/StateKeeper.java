@@ -102,6 +102,10 @@ public final class StateKeeper {
                 });
     }
 
+    public void deleteUnusedLocks() throws IOException {
+        tracked.deleteUnusedLocks();
+    }
+
     /// Declares that the running guests have started with their saved files.
     public void trackRunningGuests() throws IOException {
         tracked.trackAll();

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -88,6 +90,18 @@ final class TrackedGuests {
     /// Runs an action while no other process runs one for this guest.
     <T> T exclusively(Definition domain, Access<T> action) throws IOException {
         return directories.exclusively("guests/" + mark(domain.uuid()).getFileName(), action);
+    }
+
+    /// Deletes the locks of untracked guests that no process has taken for a day.
+    void deleteUnusedLocks() throws IOException {
+        Instant limit = Instant.now().minus(Duration.ofDays(1));
+        for (Path file : FileErrors.list(directories.untilReboot("guests"))) {
+            String name = String.valueOf(file.getFileName());
+            if (name.endsWith(".lock")
+                    && !FileErrors.exists(mark(name.replace(".lock", "")))
+                    && Files.getLastModifiedTime(file).toInstant().isBefore(limit))
+                Files.deleteIfExists(file);
+        }
     }
 
     private Path mark(String uuid) throws IOException {

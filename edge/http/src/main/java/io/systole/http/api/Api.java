@@ -29,12 +29,13 @@ public final class Api {
             QueryExecutor executor,
             Users users,
             Supplier<Optional<NodeName>> host,
+            String version,
             Function<User, OperatedCluster> operated) {
         var submitter = new RequestSubmitter(operated, feed, executor);
         var pastRoutes = new PastConfigurationRoutes(feed, past, executor, submitter);
         var routes = new ArrayList<Route>();
         routes.addAll(StateRoutes.of(feed));
-        routes.addAll(SessionRoutes.of(users, host));
+        routes.addAll(SessionRoutes.of(users, host, version));
         routes.addAll(
                 new QueryRoutes(
                                 cluster,
@@ -65,7 +66,7 @@ public final class Api {
                         _ ->
                                 new Text(
                                         "text/plain; version=0.0.4; charset=utf-8",
-                                        Metrics.of(feed, executor),
+                                        Metrics.of(feed, executor, version),
                                         Map.of())));
         routes.add(
                 Route.getText(

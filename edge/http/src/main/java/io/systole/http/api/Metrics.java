@@ -5,12 +5,16 @@ import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.status.Protection.Level;
+import io.systole.control.trace.Downtime;
 import io.systole.http.feed.ClusterFeed;
+import io.systole.http.feed.EventCounts;
 import io.systole.scheduler.hostfact.StrayGuest;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 
 /// Formats the state of the cluster and of the server as Prometheus metrics, for `/metrics`.
 final class Metrics {
@@ -18,9 +22,13 @@ final class Metrics {
 
     private Metrics() {}
 
-    static String of(ClusterFeed feed, QueryExecutor executor) {
+    static String of(ClusterFeed feed, QueryExecutor executor, String version) {
         ClusterStatus status = feed.latest().status();
         var metrics = new Metrics();
+        metrics.describe("build_info", "The version of this daemon");
+        metrics.sample("build_info", "version", version, 1);
+        metrics.addVms(status);
+        metrics.addCounts(feed.counts());
         metrics.add(
                 "protected",
                 "1 if all VMs run and the cluster can lose any one host",
@@ -73,8 +81,54 @@ final class Metrics {
         return flag ? 1 : 0;
     }
 
+    private void addVms(ClusterStatus status) {
+        List<PlacedResource> vms = status.vms();
+        add(
+                "vms",
+                "VMs by state",
+                PlacedResource.State.values(),
+                vms.stream().map(PlacedResource::state).toList());
+        describe("host_vms", "VMs on each host");
+        for (HostStatus host : status.hosts())
+            sample(
+                    "host_vms",
+                    "host",
+                    host.name().value(),
+                    vms.stream().filter(it -> it.host().equals(Optional.of(host.name()))).count());
+    }
+
+    private void addCounts(EventCounts counts) {
+        add(
+                "migrations_total",
+                "Live migrations by result",
+                "result",
+                EventCounts.MigrationResult.values(),
+                counts::migrations);
+        add(
+                "vm_outages_total",
+                "Ended outages of VMs by cause",
+                "cause",
+                Downtime.Cause.values(),
+                counts::outages);
+        add(
+                "vm_outage_seconds_total",
+                "Duration of the ended outages of VMs by cause",
+                "cause",
+                Downtime.Cause.values(),
+                counts::outageSeconds);
+    }
+
     private void describe(String name, String help) {
-        text.append("# HELP systole_%s %s%n# TYPE systole_%s gauge%n".formatted(name, help, name));
+        text.append(
+                "# HELP systole_%s %s%n# TYPE systole_%s %s%n"
+                        .formatted(
+                                name, help, name, name.endsWith("_total") ? "counter" : "gauge"));
+    }
+
+    private void sample(String name, String label, String labelValue, Number value) {
+        text.append(
+                "systole_%s{%s=\"%s\"} %s%n"
+                        .formatted(name, label, labelValue.replaceAll("[\\\\\"\\n]", "_"), value));
     }
 
     private void add(String name, String help, Number value) {
@@ -84,23 +138,24 @@ final class Metrics {
 
     /// Adds a gauge with one sample for each state, which counts how often the state occurs in `found`.
     private void add(String name, String help, Enum<?>[] states, List<?> found) {
+        add(name, help, "state", states, it -> Collections.frequency(found, it));
+    }
+
+    private <E extends Enum<?>> void add(
+            String name, String help, String label, E[] constants, ToLongFunction<E> value) {
         describe(name, help);
-        for (Enum<?> state : states) {
-            String word = state.name().toLowerCase(Locale.ROOT).replace('_', '-');
-            int count = Collections.frequency(found, state);
-            text.append("systole_%s{state=\"%s\"} %s%n".formatted(name, word, count));
-        }
+        for (E it : constants)
+            sample(
+                    name,
+                    label,
+                    it.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                    value.applyAsLong(it));
     }
 
     private void add(
             String name, String help, List<HostLoad> loads, ToIntFunction<HostLoad> percent) {
         describe(name, help);
         for (HostLoad load : loads)
-            text.append(
-                    "systole_%s{host=\"%s\"} %s%n"
-                            .formatted(
-                                    name,
-                                    load.host().value().replaceAll("[\\\\\"\\n]", "_"),
-                                    percent.applyAsInt(load) / 100.0));
+            sample(name, "host", load.host().value(), percent.applyAsInt(load) / 100.0);
     }
 }

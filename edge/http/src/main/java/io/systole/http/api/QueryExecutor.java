@@ -15,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -48,8 +47,8 @@ public final class QueryExecutor implements AutoCloseable {
     /// Viewers have a thread of their own, so that they can't delay an operator's plan or change.
     private final ThreadPoolExecutor viewersThread = pool(1);
 
-    /// The queue slots that each viewer has left.
-    private final Map<String, Semaphore> shares = new ConcurrentHashMap<>();
+    /// The unfinished queries of each viewer who has any.
+    private final Map<String, Integer> queriesByViewer = new ConcurrentHashMap<>();
 
     private final SequencedMap<String, CompletableFuture<Data<?>>> answers = new LinkedHashMap<>();
 
@@ -115,9 +114,14 @@ public final class QueryExecutor implements AutoCloseable {
 
     private <T> CompletableFuture<T> submit(Supplier<T> work) {
         if (!VIEWER.isBound()) return submit(work, threads);
-        Semaphore share = shares.computeIfAbsent(VIEWER.get(), _ -> new Semaphore(VIEWERS_SHARE));
-        if (!share.tryAcquire()) throw busy();
-        return submit(work, viewersThread).whenComplete((_, _) -> share.release());
+        String viewer = VIEWER.get();
+        CompletableFuture<T> answer =
+                queriesByViewer.merge(viewer, 1, Integer::sum) > VIEWERS_SHARE
+                        ? CompletableFuture.failedFuture(busy())
+                        : submit(work, viewersThread);
+        return answer.whenComplete((_, _) ->
+                queriesByViewer.computeIfPresent(
+                        viewer, (_, count) -> count > 1 ? count - 1 : null));
     }
 
     private static <T> CompletableFuture<T> submit(Supplier<T> work, Executor threads) {

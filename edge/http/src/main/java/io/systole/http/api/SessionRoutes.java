@@ -7,6 +7,7 @@ import io.systole.http.api.Route.Verb;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The API routes that sign in, sign out, and show the present user's rights.
@@ -17,22 +18,31 @@ final class SessionRoutes {
 
     /// @param reason why the user may change nothing
     /// @param host   the host that answers
+    /// @param version that of Systole on this host
     public record Session(
-            String user, boolean mayChange, Optional<String> reason, Optional<NodeName> host) {
-        static Session of(User user, Optional<NodeName> host) {
-            return new Session(user.name(), user.mayChange(), user.whyNotChange(), host);
-        }
-    }
+            String user,
+            boolean mayChange,
+            Optional<String> reason,
+            Optional<NodeName> host,
+            String version) {}
 
     private SessionRoutes() {}
 
-    static List<Route> of(Users users, Supplier<Optional<NodeName>> host) {
+    static List<Route> of(Users users, Supplier<Optional<NodeName>> host, String version) {
+        Function<User, Session> session =
+                user ->
+                        new Session(
+                                user.name(),
+                                user.mayChange(),
+                                user.whyNotChange(),
+                                host.get(),
+                                version);
         return List.of(
                 Route.get(
                         PATH,
                         Session.class,
                         "Who is signed in",
-                        call -> Data.of(Session.of(call.user(), host.get()))),
+                        call -> Data.of(session.apply(call.user()))),
                 new Route(
                         Verb.POST,
                         PATH,
@@ -41,12 +51,7 @@ final class SessionRoutes {
                         /* queries= */ List.of(),
                         new Content.Data(Credentials.class),
                         new Content.Data(Session.class),
-                        call ->
-                                signIn(
-                                        users,
-                                        call,
-                                        Route.read(call, Credentials.class),
-                                        host.get())),
+                        call -> signIn(users, call, Route.read(call, Credentials.class), session)),
                 new Route(
                         Verb.DELETE,
                         PATH,
@@ -63,7 +68,10 @@ final class SessionRoutes {
     }
 
     private static ApiResponse signIn(
-            Users users, ApiRequest call, Credentials credentials, Optional<NodeName> host) {
+            Users users,
+            ApiRequest call,
+            Credentials credentials,
+            Function<User, Session> session) {
         User user =
                 users.check(credentials.user(), credentials.password(), call.address())
                         .orElseThrow(() ->
@@ -72,6 +80,6 @@ final class SessionRoutes {
                                         "Not signed in",
                                         "User and password do not fit.",
                                         "Users of this host in the group haclient may sign in."));
-        return new ApiResponse.Session(users.signIn(user), Data.of(Session.of(user, host)));
+        return new ApiResponse.Session(users.signIn(user), Data.of(session.apply(user)));
     }
 }

@@ -3,6 +3,7 @@ package io.systole.http.feed;
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.edit.ConfigurationDifference;
+import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.ClusterEventFinder;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.PastFencing;
@@ -23,7 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Keeps the state of a cluster current for the API, and publishes its changes as events. It works in a thread of its own, so
 /// that readers never wait for the scheduler.
@@ -54,6 +57,7 @@ public final class ClusterFeed implements AutoCloseable {
     private final EventLog events;
     private final DecisionWatch decisions;
     private final ClusterEventFinder eventFinder;
+    private final EventCounts counts = new EventCounts();
 
     /// The fence history that was last read.
     private Reported<List<PastFencing>> fencings;
@@ -124,6 +128,10 @@ public final class ClusterFeed implements AutoCloseable {
     /// Sends all readers a message about something that the CIB does not show.
     public void announce(String sentence) {
         events.add(latest.index(), List.of(new Event.News(time.instant(), sentence)));
+    }
+
+    public EventCounts counts() {
+        return counts;
     }
 
     /// Returns the number of clients that listen to the events.
@@ -209,7 +217,7 @@ public final class ClusterFeed implements AutoCloseable {
         var changes = StatusChanges.between(before.status(), now.status());
         changes.addAll(decisions.after(arrivals, now.view().isSettled()));
         if (isAnyLost(before) || isAnyLost(now)) changes.addAll(pollFencings());
-        changes.addAll(collectNews(arrivals));
+        changes.addAll(collectNews(arrivals, now.status()));
         List<String> configuration = ConfigurationDifference.between(before.document(), document);
         if (!configuration.isEmpty())
             changes.add(new Event.Configuration(now.index(), configuration));
@@ -253,13 +261,18 @@ public final class ClusterFeed implements AutoCloseable {
                 name);
     }
 
-    /// Passes the CIBs to `eventFinder`, and returns a message for each event that they show.
-    private List<Event> collectNews(List<Arrival> arrivals) {
+    /// Passes the CIBs to `eventFinder`, counts the events that they show, and returns a message for each.
+    private List<Event> collectNews(List<Arrival> arrivals, ClusterStatus status) {
         var news = new ArrayList<Event>();
-
+        Set<String> vms = status.vms().stream().map(PlacedResource::id).collect(Collectors.toSet());
         for (Arrival arrival : arrivals) {
-            for (var event : eventFinder.after(arrival.document(), arrival.at()))
-                news.add(new Event.News(arrival.at(), event.message()));
+            List<ClusterEvent> found = eventFinder.after(arrival.document(), arrival.at());
+            found.forEach(it -> news.add(new Event.News(arrival.at(), it.message())));
+            counts.add(
+                    found,
+                    eventFinder.endedDowntimes().stream()
+                            .filter(it -> vms.contains(it.resource()))
+                            .toList());
         }
         return news;
     }

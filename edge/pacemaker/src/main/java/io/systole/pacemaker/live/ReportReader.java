@@ -93,8 +93,7 @@ public final class ReportReader {
                         ReportAttributes.TYPES,
                         TaskFailure.TYPE,
                         PrecheckReport.TYPE,
-                        HostSignals.ENDED,
-                        HostSignals.SCHEDULER);
+                        HostSignals.ENDED);
         Instant now = clock.instant();
         Optional<TaskFailure> readFailure =
                 connectionProblem

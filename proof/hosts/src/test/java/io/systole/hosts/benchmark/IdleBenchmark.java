@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Timeout;
 class IdleBenchmark {
     private static final int GUEST_COUNT = Integer.getInteger("guests", 50);
     private static final int MINUTES = Integer.getInteger("minutes", 2);
-    private static final String SYSTOLED = "pgrep -f '[j]ava .*-jar .*systole-operator.jar'";
-    private static final String HELPER = "pgrep -f '[j]ava .*HelperMain serve'";
+    static final String SYSTOLED = "pgrep -f '[j]ava .*-jar .*systole-operator.jar'";
+    static final String HELPER = "pgrep -f '[j]ava .*HelperMain serve'";
     private static final String PACEMAKER = "pgrep '^(corosync|pacemaker)'";
 
     /// First in the daemons' `PATH`, and empty except while programs are counted.
@@ -80,7 +80,7 @@ class IdleBenchmark {
     }
 
     /// Without a monitor, so that the agents leave the two cores to the measurement.
-    private static ConfigurationPart guest(int number) {
+    static ConfigurationPart guest(int number) {
         var guest = ConfigurationPart.domain("vm" + number);
         return new ConfigurationPart(
                 guest.section(),
@@ -113,7 +113,7 @@ class IdleBenchmark {
             System.out.printf("%s, %-22s %s%n", name, line, median(host, line));
     }
 
-    private static void startDaemons(Host host) {
+    static void startDaemons(Host host) {
         host.run(
                 """
                 install -d -o hacluster -g haclient -m 0750 /var/lib/systole /run/systole
