@@ -34,6 +34,7 @@
     <module>app/schedulerd</module>
     <module>app/operator</module>
     <module>app/cli</module>
+    <module>proof/clusters</module>
     <module>proof/scenarios</module>
     <module>proof/bench</module>
     <module>proof/random</module>
@@ -188,7 +189,11 @@
         <artifactId>systole-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
-
+      <dependency>
+        <groupId>io.systole</groupId>
+        <artifactId>systole-clusters</artifactId>
+        <version>${project.version}</version>
+      </dependency>
 
       <dependency>
         <groupId>org.jspecify</groupId>

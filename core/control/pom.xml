@@ -36,5 +36,10 @@
       <groupId>io.systole</groupId>
       <artifactId>systole-simulator</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-clusters</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

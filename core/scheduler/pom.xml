@@ -33,5 +33,10 @@
       <groupId>io.systole</groupId>
       <artifactId>systole-transition</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-clusters</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -5,65 +5,72 @@ vm web on xen1 migratable
 group pair of db web
 locate pair on xen2 INFINITY
 -->
-<cib validate-with="pacemaker-3.10" crm_feature_set="3.20.5" have-quorum="1" dc-uuid="xen1">
-<configuration>
-<crm_config>
-<cluster_property_set id="options">
-<nvpair id="option-stonith-enabled" name="stonith-enabled" value="false"/>
-</cluster_property_set>
-</crm_config>
-<nodes>
-<node id="xen1" uname="xen1">
-<instance_attributes id="xen1-attributes">
-</instance_attributes>
-</node>
-<node id="xen2" uname="xen2">
-<instance_attributes id="xen2-attributes">
-</instance_attributes>
-</node>
-</nodes>
-<resources>
-<group id="pair">
-<primitive id="db" class="ocf" provider="pacemaker" type="Dummy">
-<meta_attributes id="db-meta">
-<nvpair id="db-on-preference" name="on-preference" value="relocate"/>
-</meta_attributes>
-</primitive>
-<primitive id="web" class="ocf" provider="heartbeat" type="VirtualDomain">
-<meta_attributes id="web-meta">
-<nvpair id="web-allow-migrate" name="allow-migrate" value="true"/>
-</meta_attributes>
-</primitive>
-</group>
-</resources>
-<constraints>
-<rsc_location id="pair-on-xen2" rsc="pair" node="xen2" score="INFINITY"/>
-</constraints>
-</configuration>
-<status>
-<node_state id="xen1" uname="xen1" in_ccm="true" crmd="online" join="member" expected="member">
-<lrm id="xen1">
-<lrm_resources>
-<lrm_resource id="db" class="ocf" provider="pacemaker" type="Dummy">
-<lrm_rsc_op id="db_last_0" operation_key="db_start_0" operation="start" crm_feature_set="3.20.5" transition-key="1:1:0:00000000-0000-0000-0000-000000000000" transition-magic="0:0;1:1:0:00000000-0000-0000-0000-000000000000" on_node="xen1" call-id="1" rc-code="0" op-status="0" interval="0" last-rc-change="1782900000" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
-</lrm_resource>
-<lrm_resource id="web" class="ocf" provider="heartbeat" type="VirtualDomain">
-<lrm_rsc_op id="web_last_0" operation_key="web_start_0" operation="start" crm_feature_set="3.20.5" transition-key="2:1:0:00000000-0000-0000-0000-000000000000" transition-magic="0:0;2:1:0:00000000-0000-0000-0000-000000000000" on_node="xen1" call-id="2" rc-code="0" op-status="0" interval="0" last-rc-change="1782900000" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
-</lrm_resource>
-</lrm_resources>
-</lrm>
-</node_state>
-<node_state id="xen2" uname="xen2" in_ccm="true" crmd="online" join="member" expected="member">
-<lrm id="xen2">
-<lrm_resources>
-<lrm_resource id="db" class="ocf" provider="pacemaker" type="Dummy">
-<lrm_rsc_op id="db_last_0" operation_key="db_monitor_0" operation="monitor" crm_feature_set="3.20.5" transition-key="3:1:7:00000000-0000-0000-0000-000000000000" transition-magic="0:7;3:1:7:00000000-0000-0000-0000-000000000000" on_node="xen2" call-id="3" rc-code="7" op-status="0" interval="0" last-rc-change="1782900000" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
-</lrm_resource>
-<lrm_resource id="web" class="ocf" provider="heartbeat" type="VirtualDomain">
-<lrm_rsc_op id="web_last_0" operation_key="web_monitor_0" operation="monitor" crm_feature_set="3.20.5" transition-key="4:1:7:00000000-0000-0000-0000-000000000000" transition-magic="0:7;4:1:7:00000000-0000-0000-0000-000000000000" on_node="xen2" call-id="4" rc-code="7" op-status="0" interval="0" last-rc-change="1782900000" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
-</lrm_resource>
-</lrm_resources>
-</lrm>
-</node_state>
-</status>
+<cib validate-with="pacemaker-3.10" crm_feature_set="3.20.5" have-quorum="true" dc-uuid="1" epoch="1" num_updates="0" admin_epoch="0">
+  <configuration>
+    <crm_config>
+      <cluster_property_set id="options">
+        <nvpair id="option-stonith-enabled" name="stonith-enabled" value="false"/>
+      </cluster_property_set>
+    </crm_config>
+    <nodes>
+      <node id="1" uname="xen1">
+        <instance_attributes id="xen1-attributes"/>
+        <utilization id="xen1-utilization"/>
+      </node>
+      <node id="2" uname="xen2">
+        <instance_attributes id="xen2-attributes"/>
+        <utilization id="xen2-utilization"/>
+      </node>
+    </nodes>
+    <resources>
+      <group id="pair">
+        <primitive id="db" class="ocf" provider="pacemaker" type="Dummy">
+          <meta_attributes id="db-meta_attributes">
+            <nvpair id="db-on-preference" name="on-preference" value="relocate"/>
+          </meta_attributes>
+        </primitive>
+        <primitive id="web" class="ocf" provider="heartbeat" type="VirtualDomain">
+          <meta_attributes id="web-meta_attributes">
+            <nvpair id="web-allow-migrate" name="allow-migrate" value="true"/>
+          </meta_attributes>
+        </primitive>
+      </group>
+    </resources>
+    <constraints>
+      <rsc_location id="pair-on-xen2" rsc="pair" node="xen2" score="INFINITY"/>
+    </constraints>
+  </configuration>
+  <status>
+    <node_state id="1" uname="xen1" in_ccm="true" crmd="online" join="member" expected="member">
+      <transient_attributes id="1">
+        <instance_attributes id="status-1"/>
+      </transient_attributes>
+      <lrm id="1">
+        <lrm_resources>
+          <lrm_resource id="db" class="ocf" provider="pacemaker" type="Dummy">
+            <lrm_rsc_op id="db_last_0" operation_key="db_start_0" operation="start" interval="0" call-id="1" rc-code="0" op-status="0" on_node="xen1" transition-key="1:1:0:11111111-2222-3333-4444-555555555555" transition-magic="0:0;1:1:0:11111111-2222-3333-4444-555555555555" last-rc-change="1782900000" crm_feature_set="3.20.5" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
+          </lrm_resource>
+          <lrm_resource id="web" class="ocf" provider="heartbeat" type="VirtualDomain">
+            <lrm_rsc_op id="web_last_0" operation_key="web_start_0" operation="start" interval="0" call-id="2" rc-code="0" op-status="0" on_node="xen1" transition-key="2:1:0:11111111-2222-3333-4444-555555555555" transition-magic="0:0;2:1:0:11111111-2222-3333-4444-555555555555" last-rc-change="1782900000" crm_feature_set="3.20.5" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
+          </lrm_resource>
+        </lrm_resources>
+      </lrm>
+    </node_state>
+    <node_state id="2" uname="xen2" in_ccm="true" crmd="online" join="member" expected="member">
+      <transient_attributes id="2">
+        <instance_attributes id="status-2"/>
+      </transient_attributes>
+      <lrm id="2">
+        <lrm_resources>
+          <lrm_resource id="db" class="ocf" provider="pacemaker" type="Dummy">
+            <lrm_rsc_op id="db_last_0" operation_key="db_monitor_0" operation="monitor" interval="0" call-id="3" rc-code="7" op-status="0" on_node="xen2" transition-key="3:1:7:11111111-2222-3333-4444-555555555555" transition-magic="0:7;3:1:7:11111111-2222-3333-4444-555555555555" last-rc-change="1782900000" crm_feature_set="3.20.5" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
+          </lrm_resource>
+          <lrm_resource id="web" class="ocf" provider="heartbeat" type="VirtualDomain">
+            <lrm_rsc_op id="web_last_0" operation_key="web_monitor_0" operation="monitor" interval="0" call-id="4" rc-code="7" op-status="0" on_node="xen2" transition-key="4:1:7:11111111-2222-3333-4444-555555555555" transition-magic="0:7;4:1:7:11111111-2222-3333-4444-555555555555" last-rc-change="1782900000" crm_feature_set="3.20.5" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
+          </lrm_resource>
+        </lrm_resources>
+      </lrm>
+    </node_state>
+    <tickets/>
+  </status>
 </cib>

@@ -15,6 +15,11 @@
   <name>Systole · proof/soak</name>
   <description>Runs the daemons for months of simulated time, alone in a JVM whose heap is measured.</description>
 
+  <properties>
+    <!-- As in proof/random. -->
+    <tests.compiler>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:-DoEscapeAnalysis</tests.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>
@@ -29,6 +34,11 @@
     <dependency>
       <groupId>io.systole</groupId>
       <artifactId>systole-operator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-clusters</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -1,11 +1,13 @@
 package io.systole.scheduler;
 
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.vm;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.vm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.clusters.PastOperation;
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
 import io.systole.model.StepNumber;
 import io.systole.model.StepNumber.Note;

@@ -1,14 +1,16 @@
 package io.systole.scheduler;
 
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.cloneOf;
-import static io.systole.scheduler.SmallCluster.dummy;
-import static io.systole.scheduler.SmallCluster.parameters;
-import static io.systole.scheduler.SmallCluster.primitive;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.cloneOf;
+import static io.systole.clusters.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.parameters;
+import static io.systole.clusters.SmallCluster.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.Cib;
 import io.systole.cib.xml.CibReader;
+import io.systole.clusters.PastOperation;
+import io.systole.clusters.SmallCluster;
 import io.systole.model.PacemakerVersion;
 import io.systole.model.Policy;
 import io.systole.transition.Step;
@@ -26,7 +28,7 @@ class PacemakerVersionsTest {
     }
 
     private static List<String> plan(SmallCluster cluster) {
-        return Steps.inRounds(cluster.schedule(Policy.PACEMAKER));
+        return Steps.inRounds(Stages.schedule(cluster, Policy.PACEMAKER));
     }
 
     private static Schedule withOldSchema(SmallCluster cluster) {
@@ -92,7 +94,7 @@ class PacemakerVersionsTest {
                         .state("b", SmallCluster.LOST);
         assertEquals(
                 fences,
-                cluster.schedule(Policy.PACEMAKER).graph().steps().stream()
+                Stages.schedule(cluster, Policy.PACEMAKER).graph().steps().stream()
                         .anyMatch(Step::isFencing));
     }
 

@@ -20,21 +20,17 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// Compares `examples/continuity/README.md`, which shows what either policy does with small clusters, with the scheduler's answers.
+/// Compares the texts in `examples/continuity`, which show what either policy does with small clusters, with the scheduler's answers.
 ///
 /// Each document of `examples/continuity` begins with the scenario statements it is generated from. `-Drewrite=true` writes
-/// the documents and the answers on the page again; review the changes before you keep them.
+/// the documents and the answers again; review the changes before you keep them.
 class ContinuityPageTest {
     private static final Instant NOW = Instant.parse("2026-07-01T12:00:00Z");
-    private static final Pattern ANSWER =
-            Pattern.compile("```(pacemaker|continuity) ([a-z-]+)\n(.*?)```", Pattern.DOTALL);
 
     private static Path page() {
         return ProjectDirectory.path().resolve("examples/continuity/README.md");
@@ -44,25 +40,27 @@ class ContinuityPageTest {
         return ProjectDirectory.path().resolve("examples/continuity");
     }
 
-    @Test
-    void everyAnswerOnThePageIsTheOneTheSchedulerGives() throws IOException {
-        String page = Files.readString(page());
-        String fresh = ANSWER.matcher(page).replaceAll(found -> quoted(found, answer(found)));
-        if (ProjectDirectory.rewrites()) Files.writeString(page(), fresh);
-        else assertEquals(page, fresh);
-    }
-
-    private static String quoted(MatchResult found, String answer) {
-        return java.util.regex.Matcher.quoteReplacement(
-                "```%s %s\n%s```".formatted(found.group(1), found.group(2), answer));
+    private static void checkAnswers(Path document) throws IOException {
+        Path file = Path.of(document.toString().replaceFirst("xml$", "txt"));
+        String written = Files.readString(file);
+        var fresh = new StringBuilder(written.substring(0, written.indexOf("\n---- ")));
+        for (Policy policy : List.of(Policy.PACEMAKER, Policy.CONTINUITY))
+            fresh.append("\n---- %s\n%s".formatted(policy, answer(document, policy)));
+        if (ProjectDirectory.rewrites()) Files.writeString(file, fresh);
+        else assertEquals(written, fresh.toString());
     }
 
     @TestFactory
-    Stream<DynamicTest> everyDocumentMatchesTheStatementsItBeginsWith() throws IOException {
+    Stream<DynamicTest> everyDocumentMatchesItsStatementsAndGetsItsAnswers() throws IOException {
         try (var files = Files.list(directory())) {
             return files.filter(file -> file.toString().endsWith(".xml")).sorted().toList().stream()
                     .map(file ->
-                            dynamicTest(file.getFileName().toString(), () -> checkDocument(file)));
+                            dynamicTest(
+                                    file.getFileName().toString(),
+                                    () -> {
+                                        checkDocument(file);
+                                        checkAnswers(file);
+                                    }));
         }
     }
 
@@ -73,7 +71,7 @@ class ContinuityPageTest {
             var missing =
                     files.map(file -> file.getFileName().toString())
                             .filter(name -> name.endsWith(".xml"))
-                            .filter(name -> !page.contains(" " + name.replace(".xml", "") + "\n"))
+                            .filter(name -> !page.contains("(" + name.replace(".xml", ".txt)")))
                             .sorted()
                             .toList();
             assertEquals(List.of(), missing);
@@ -85,18 +83,13 @@ class ContinuityPageTest {
         int end = written.indexOf("-->");
         var cluster = ScenarioCluster.of(written.substring(4, end).strip().lines().toList());
         String fresh =
-                "<!--\n"
-                        + written.substring(4, end).strip()
-                        + "\n-->\n"
-                        + cluster.document().replace("><", ">\n<")
-                        + "\n";
+                "<!--\n" + written.substring(4, end).strip() + "\n-->\n" + cluster.document();
         if (ProjectDirectory.rewrites()) Files.writeString(file, fresh);
         else assertEquals(fresh, written);
     }
 
-    private static String answer(MatchResult found) {
-        var policy = Policy.named(found.group(1)).orElseThrow();
-        var report = simulate(directory().resolve(found.group(2) + ".xml"), policy);
+    private static String answer(Path document, Policy policy) {
+        var report = simulate(document, policy);
         var schedule = report.schedule().orElseThrow();
         var text = new StringBuilder();
         if (policy == Policy.CONTINUITY)

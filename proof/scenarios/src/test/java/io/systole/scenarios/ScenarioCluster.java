@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The language of scenario files, and the cluster it describes. Each line is a statement, which begins with its kind:
 ///
@@ -150,7 +151,7 @@ final class ScenarioCluster {
     }
 
     String document() {
-        String document = new ScenarioClusterXml(this).write();
+        String document = new ScenarioCib(this).write();
         if (!document.contains(MARK)) return document;
         var read = (ReadResult.Read) CibReader.read(document, "scenario");
         var histories = new OperationHistories(read.cib().status());
@@ -335,8 +336,7 @@ final class ScenarioCluster {
         for (String word : words.subList(3, words.size())) pair(word, more);
         constraints.add(
                 "<rsc_order id=\"%s-then-%s\" first=\"%1$s\" then=\"%2$s\"%s/>"
-                        .formatted(
-                                words.get(0), words.get(2), ScenarioClusterXml.attributes(more)));
+                        .formatted(words.get(0), words.get(2), asXml(more)));
     }
 
     private void any(List<String> words) {
@@ -349,8 +349,7 @@ final class ScenarioCluster {
         String name = String.join("-", words);
         constraints.add(
                 "<rsc_order id=\"%s\"%s><resource_set id=\"%1$s-any\" sequential=\"false\" require-all=\"false\">%s</resource_set><resource_set id=\"%1$s-last\"><resource_ref id=\"%s\"/></resource_set></rsc_order>"
-                        .formatted(
-                                name, ScenarioClusterXml.attributes(more), set, words.getLast()));
+                        .formatted(name, asXml(more), set, words.getLast()));
     }
 
     private void promoted(String name, List<String> places) {
@@ -376,5 +375,11 @@ final class ScenarioCluster {
     private static void pair(String word, Map<String, String> into) {
         var sides = Arrays.asList(word.split("=", 2));
         into.put(sides.get(0), sides.get(1));
+    }
+
+    private static String asXml(Map<String, String> attributes) {
+        return attributes.entrySet().stream()
+                .map(it -> " %s=\"%s\"".formatted(it.getKey(), it.getValue()))
+                .collect(Collectors.joining());
     }
 }

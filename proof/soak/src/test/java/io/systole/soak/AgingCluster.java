@@ -1,9 +1,7 @@
 package io.systole.soak;
 
-import static java.util.stream.Collectors.joining;
-
 import io.systole.cib.document.Element;
-import io.systole.cib.xml.XmlTreeReader;
+import io.systole.clusters.SmallCluster;
 import io.systole.control.Cluster;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -11,7 +9,6 @@ import io.systole.pacemaker.live.ReportReader;
 import io.systole.simulated.Fault;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.transition.TransitionGraph;
-import java.io.StringReader;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -112,26 +109,15 @@ final class AgingCluster {
     }
 
     private Element configuration() {
-        String cib =
-                """
-                <cib crm_feature_set="3.19.0" validate-with="pacemaker-3.9" admin_epoch="0" epoch="%d" num_updates="0"><configuration>
-                  <crm_config><cluster_property_set id="options">
-                    <nvpair id="policy" name="scheduling-policy" value="continuity"/>
-                    <nvpair id="inputs" name="pe-input-series-max" value="20"/>
-                    <nvpair id="warnings" name="pe-warn-series-max" value="20"/>
-                  </cluster_property_set></crm_config>
-                  <nodes><node id="1" uname="kvm1"/><node id="2" uname="kvm2"/><node id="%d" uname="%s"/></nodes>
-                  <resources><primitive id="fence" class="stonith" type="fence_ipmilan"/>%s</resources>
-                  <constraints><rsc_order id="order" first="db" then="web"/></constraints>
-                </configuration><status/></cib>
-                """
-                        .formatted(
-                                day * 100,
-                                day + 2,
-                                newestHost(),
-                                vms().stream().map(this::primitive).collect(joining()));
-        return XmlTreeReader.parse(new StringReader(cib), "the CIB")
-                .orElseThrow(it -> new IllegalStateException(it.toString()));
+        var cluster =
+                new SmallCluster(HOST.value(), "kvm2", newestHost().value())
+                        .withFencing()
+                        .option("scheduling-policy", "continuity")
+                        .option("pe-input-series-max", "20")
+                        .option("pe-warn-series-max", "20")
+                        .constraint("<rsc_order id='order' first='db' then='web'/>");
+        vms().forEach(it -> cluster.resource(primitive(it)));
+        return cluster.document().with("epoch", Integer.toString(day * 100));
     }
 
     private String primitive(String vm) {

@@ -65,7 +65,7 @@ final class AgingHost implements Programs {
     }
 
     private static String domain(String vm) {
-        return "<domain type='kvm'>\n<name>%s</name><memory unit='MiB'>512</memory><devices/>\n</domain>\n"
+        return "<domain type='kvm'>\n<name>%s</name>\n<memory unit='MiB'>512</memory><devices/>\n</domain>\n"
                 .formatted(vm);
     }
 

@@ -42,8 +42,7 @@ record ApiClients(HttpClient client, int port) {
                                     BodyPublishers.ofString(
                                             "{\"user\": \"%s-%d\", \"password\": \"secret\"}"
                                                     .formatted(vm, i))));
-        for (String path :
-                List.of("/", "/v1/doctor", "/v1/why/" + vm, "/v1/resources/" + vm, "/v1/decisions"))
+        for (String path : List.of("/", "/v1/doctor", "/v1/why/" + vm, "/v1/resources/" + vm))
             get(path);
         try (var events =
                 client.send(request("/v1/events").build(), BodyHandlers.ofInputStream()).body()) {

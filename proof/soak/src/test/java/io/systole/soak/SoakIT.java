@@ -126,6 +126,7 @@ class SoakIT {
 
     private Size playMonth(int month) throws Exception {
         for (int day = 0; day < 31; day++) playDay();
+        clients.get("/v1/decisions");
         assertEquals(Set.of(), complaints, "all tasks work");
         Size size = measure();
         System.out.printf("month %d, %d transitions: %s%n", month, transitions, size);
@@ -148,14 +149,21 @@ class SoakIT {
             clients.get("/metrics");
         }
         transitions += cluster.today().transitions();
+        awaitApi();
+    }
+
+    /// Otherwise the API would skip states, and have fewer events than in real time.
+    private void awaitApi() throws IOException, InterruptedException {
         clients.awaitState(CibVersion.of(cluster.today().document()).toString());
     }
 
-    private void settleAfter(Consumer<SimulatedCluster> event) throws IOException {
+    private void settleAfter(Consumer<SimulatedCluster> event)
+            throws IOException, InterruptedException {
         cluster.act(event);
         for (int step = 0; step < 3 || !cluster.today().isIdle(); step++) {
             assertTrue(step < 100, "the cluster comes to rest");
             pass(Duration.ofSeconds(20));
+            awaitApi();
         }
     }
 

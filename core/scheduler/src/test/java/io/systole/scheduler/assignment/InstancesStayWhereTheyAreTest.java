@@ -1,12 +1,13 @@
 package io.systole.scheduler.assignment;
 
-import static io.systole.scheduler.SmallCluster.cloneOf;
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.cloneOf;
+import static io.systole.clusters.SmallCluster.dummy;
 import static io.systole.scheduler.placement.ScoreLine.Stage.PRIMITIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Role;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.placement.ScoreLine;
 import java.util.List;
@@ -18,11 +19,11 @@ class InstancesStayWhereTheyAreTest {
     @Test
     void runningInstancesDoNotMoveToABetterNode() {
         var placed =
-                cluster.resource(cloneOf("copies", dummy("copy")))
-                        .prefer("copies", "node1", "100")
-                        .running("copy", "node2")
-                        .running("copy", "node3")
-                        .place();
+                Stages.place(
+                        cluster.resource(cloneOf("copies", dummy("copy")))
+                                .prefer("copies", "node1", "100")
+                                .running("copy", "node2")
+                                .running("copy", "node3"));
         assertEquals("node2", placed.node("copy:0"));
         assertEquals("node3", placed.node("copy:1"));
         assertEquals("node1", placed.node("copy:2"));
@@ -32,11 +33,11 @@ class InstancesStayWhereTheyAreTest {
     @Test
     void anAttemptThatEndsOnAnotherNodeIsReportedAndRepeated() {
         var placed =
-                cluster.resource(cloneOf("copies", dummy("copy")))
-                        .prefer("copies", "node1", "100")
-                        .running("copy", "node2")
-                        .running("copy", "node3")
-                        .place();
+                Stages.place(
+                        cluster.resource(cloneOf("copies", dummy("copy")))
+                                .prefer("copies", "node1", "100")
+                                .running("copy", "node2")
+                                .running("copy", "node3"));
         long lines =
                 placed.assignment().scoreLines().stream()
                         .filter(line ->
@@ -57,7 +58,8 @@ class InstancesStayWhereTheyAreTest {
 
     @Test
     void noMoreInstancesArePlacedThanConfigured() {
-        var placed = cluster.resource(cloneOf("copies", dummy("copy"), "clone-max", "2")).place();
+        var placed =
+                Stages.place(cluster.resource(cloneOf("copies", dummy("copy"), "clone-max", "2")));
         assertEquals("node1", placed.node("copy:0"));
         assertEquals("node2", placed.node("copy:1"));
     }
@@ -65,12 +67,12 @@ class InstancesStayWhereTheyAreTest {
     @Test
     void theInstanceWithTheBestPromotionScoreIsPromoted() {
         var placed =
-                cluster.resource(cloneOf("copies", dummy("copy"), "promotable", "true"))
-                        .running("copy", "node1")
-                        .running("copy", "node2")
-                        .attribute("node1", "master-copy", "5")
-                        .attribute("node2", "master-copy", "10")
-                        .place();
+                Stages.place(
+                        cluster.resource(cloneOf("copies", dummy("copy"), "promotable", "true"))
+                                .running("copy", "node1")
+                                .running("copy", "node2")
+                                .attribute("node1", "master-copy", "5")
+                                .attribute("node2", "master-copy", "10"));
         assertEquals("node2", placed.node("copy:1"));
         assertEquals(Role.PROMOTED, placed.assignment().nextRole(placed.resource("copy:1")));
         assertEquals(Role.UNPROMOTED, placed.assignment().nextRole(placed.resource("copy:0")));
@@ -82,15 +84,15 @@ class InstancesStayWhereTheyAreTest {
     @Test
     void theInstanceNextToAPrimitiveIsPromotedIfTheyAreColocated() {
         var placed =
-                cluster.resource(dummy("native"))
-                        .resource(cloneOf("copies", dummy("copy"), "promotable", "true"))
-                        .together("copies", "native", "INFINITY", "rsc-role", "Master")
-                        .prefer("native", "node1", "INFINITY")
-                        .running("copy", "node1")
-                        .running("copy", "node2")
-                        .attribute("node1", "master-copy", "5")
-                        .attribute("node2", "master-copy", "10")
-                        .place();
+                Stages.place(
+                        cluster.resource(dummy("native"))
+                                .resource(cloneOf("copies", dummy("copy"), "promotable", "true"))
+                                .together("copies", "native", "INFINITY", "rsc-role", "Master")
+                                .prefer("native", "node1", "INFINITY")
+                                .running("copy", "node1")
+                                .running("copy", "node2")
+                                .attribute("node1", "master-copy", "5")
+                                .attribute("node2", "master-copy", "10"));
         assertEquals(Role.PROMOTED, placed.assignment().nextRole(placed.resource("copy:0")));
         assertEquals(Role.UNPROMOTED, placed.assignment().nextRole(placed.resource("copy:1")));
     }

@@ -1,10 +1,11 @@
 package io.systole.scheduler.assignment;
 
-import static io.systole.scheduler.SmallCluster.needy;
+import static io.systole.clusters.SmallCluster.needy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.scheduler.SmallCluster;
+import io.systole.clusters.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.placement.UtilizationLine;
 import java.util.Map;
@@ -17,14 +18,14 @@ class NodeCapacityTest {
     @Test
     void aNodeNeedsCapacityForAllResourcesThatMustRunTogether() {
         var placed =
-                cluster.capacity("node1", "cpu", 4)
-                        .capacity("node2", "cpu", 6)
-                        .resource(needy("rsc1", "cpu", 2))
-                        .resource(needy("rsc2", "cpu", 2))
-                        .resource(needy("rsc3", "cpu", 2))
-                        .together("rsc2", "rsc1", "INFINITY")
-                        .together("rsc3", "rsc1", "INFINITY")
-                        .place();
+                Stages.place(
+                        cluster.capacity("node1", "cpu", 4)
+                                .capacity("node2", "cpu", 6)
+                                .resource(needy("rsc1", "cpu", 2))
+                                .resource(needy("rsc2", "cpu", 2))
+                                .resource(needy("rsc3", "cpu", 2))
+                                .together("rsc2", "rsc1", "INFINITY")
+                                .together("rsc3", "rsc1", "INFINITY"));
         assertEquals("node2", placed.node("rsc1"));
         assertEquals("node2", placed.node("rsc2"));
         assertEquals("node2", placed.node("rsc3"));
@@ -33,14 +34,14 @@ class NodeCapacityTest {
     @Test
     void ifNoNodeHasCapacityForAllTheLargestTakesTheMostImportant() {
         var placed =
-                cluster.capacity("node1", "cpu", 2)
-                        .capacity("node2", "cpu", 4)
-                        .resource(needy("rsc1", "cpu", 2))
-                        .resource(needy("rsc2", "cpu", 2))
-                        .resource(needy("rsc3", "cpu", 2, "priority", "1"))
-                        .together("rsc2", "rsc1", "INFINITY")
-                        .together("rsc3", "rsc1", "INFINITY")
-                        .place();
+                Stages.place(
+                        cluster.capacity("node1", "cpu", 2)
+                                .capacity("node2", "cpu", 4)
+                                .resource(needy("rsc1", "cpu", 2))
+                                .resource(needy("rsc2", "cpu", 2))
+                                .resource(needy("rsc3", "cpu", 2, "priority", "1"))
+                                .together("rsc2", "rsc1", "INFINITY")
+                                .together("rsc3", "rsc1", "INFINITY"));
         assertEquals("node2", placed.node("rsc1"));
         assertEquals("-", placed.node("rsc2"));
         assertEquals("node2", placed.node("rsc3"));
@@ -49,38 +50,39 @@ class NodeCapacityTest {
     @Test
     void aResourceTooBigForEveryNodeStaysStopped() {
         var placed =
-                cluster.capacity("node1", "cpu", 1)
-                        .capacity("node2", "cpu", 1)
-                        .resource(needy("big", "cpu", 2))
-                        .place();
+                Stages.place(
+                        cluster.capacity("node1", "cpu", 1)
+                                .capacity("node2", "cpu", 1)
+                                .resource(needy("big", "cpu", 2)));
         assertEquals("-", placed.node("big"));
     }
 
     @Test
     void byDefaultCapacityIsIgnored() {
         var placed =
-                new SmallCluster("node1", "node2")
-                        .capacity("node1", "cpu", 1)
-                        .resource(needy("big", "cpu", 2))
-                        .place();
+                Stages.place(
+                        new SmallCluster("node1", "node2")
+                                .capacity("node1", "cpu", 1)
+                                .resource(needy("big", "cpu", 2)));
         assertEquals("node1", placed.node("big"));
     }
 
     @Test
     void balancedPrefersTheNodeWithMoreFreeCapacity() {
         var placed =
-                new SmallCluster("node1", "node2")
-                        .option("placement-strategy", "balanced")
-                        .capacity("node1", "cpu", 4)
-                        .capacity("node2", "cpu", 8)
-                        .resource(needy("a", "cpu", 1))
-                        .place();
+                Stages.place(
+                        new SmallCluster("node1", "node2")
+                                .option("placement-strategy", "balanced")
+                                .capacity("node1", "cpu", 4)
+                                .capacity("node2", "cpu", 8)
+                                .resource(needy("a", "cpu", 1)));
         assertEquals("node2", placed.node("a"));
     }
 
     @Test
     void theRemainingCapacityIsReported() {
-        var placed = cluster.capacity("node1", "cpu", 4).resource(needy("a", "cpu", 3)).place();
+        var placed =
+                Stages.place(cluster.capacity("node1", "cpu", 4).resource(needy("a", "cpu", 3)));
         var node = placed.inventory().node("node1").orElseThrow();
         assertTrue(
                 placed.assignment()

@@ -1,12 +1,13 @@
 package io.systole.scheduler.assignment;
 
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.dummy;
 import static io.systole.scheduler.placement.ScoreLine.Stage.PRIMITIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Role;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ class NodeChoiceTest {
     @Test
     void equalNodesAreTakenInAlphabeticalOrder() {
         var cluster = new SmallCluster("node2", "node9", "node10");
-        var placed = cluster.resource(dummy("a")).resource(dummy("b")).place();
+        var placed = Stages.place(cluster.resource(dummy("a")).resource(dummy("b")));
         assertEquals("node10", placed.node("a"));
         assertEquals("node2", placed.node("b"));
     }
@@ -24,11 +25,11 @@ class NodeChoiceTest {
     void aResourceWithStickinessStaysAlthoughAnotherNodeIsEmpty() {
         var cluster = new SmallCluster("n1", "n2");
         var placed =
-                cluster.resource(dummy("a", "resource-stickiness", "1"))
-                        .resource(dummy("b", "resource-stickiness", "1"))
-                        .running("a", "n1")
-                        .running("b", "n1")
-                        .place();
+                Stages.place(
+                        cluster.resource(dummy("a", "resource-stickiness", "1"))
+                                .resource(dummy("b", "resource-stickiness", "1"))
+                                .running("a", "n1")
+                                .running("b", "n1"));
         assertEquals("n1", placed.node("a"));
         assertEquals("n1", placed.node("b"));
     }
@@ -37,11 +38,11 @@ class NodeChoiceTest {
     void withoutStickinessTheEmptierNodeWins() {
         var cluster = new SmallCluster("n1", "n2");
         var placed =
-                cluster.resource(dummy("a"))
-                        .resource(dummy("b"))
-                        .running("a", "n1")
-                        .running("b", "n1")
-                        .place();
+                Stages.place(
+                        cluster.resource(dummy("a"))
+                                .resource(dummy("b"))
+                                .running("a", "n1")
+                                .running("b", "n1"));
         assertEquals("n1", placed.node("a"));
         assertEquals("n2", placed.node("b"));
     }
@@ -50,9 +51,9 @@ class NodeChoiceTest {
     void aResourceLeavesANodeInStandby() {
         var cluster = new SmallCluster("n1", "n2").attribute("n1", "standby", "on");
         var placed =
-                cluster.resource(dummy("a", "resource-stickiness", "100"))
-                        .running("a", "n1")
-                        .place();
+                Stages.place(
+                        cluster.resource(dummy("a", "resource-stickiness", "100"))
+                                .running("a", "n1"));
         assertEquals(List.of("100", "0"), placed.scores(PRIMITIVE, "a"));
         assertEquals("n2", placed.node("a"));
     }
@@ -60,7 +61,9 @@ class NodeChoiceTest {
     @Test
     void anUnmanagedResourceStaysWhereItIs() {
         var cluster = new SmallCluster("n1", "n2").attribute("n1", "standby", "on");
-        var placed = cluster.resource(dummy("a", "is-managed", "false")).running("a", "n1").place();
+        var placed =
+                Stages.place(
+                        cluster.resource(dummy("a", "is-managed", "false")).running("a", "n1"));
         assertEquals("n1", placed.node("a"));
         assertEquals(Role.STARTED, placed.assignment().nextRole(placed.resource("a")));
     }
@@ -69,7 +72,8 @@ class NodeChoiceTest {
     void inAnAsymmetricClusterAResourceNeedsALocationForItsNode() {
         var cluster = new SmallCluster("n1", "n2").option("symmetric-cluster", "false");
         var placed =
-                cluster.resource(dummy("a")).resource(dummy("b")).prefer("a", "n2", "0").place();
+                Stages.place(
+                        cluster.resource(dummy("a")).resource(dummy("b")).prefer("a", "n2", "0"));
         assertEquals("n2", placed.node("a"));
         assertEquals("-", placed.node("b"));
         assertTrue(placed.assignment().allowedNodes(placed.resource("b")).isEmpty());
@@ -79,10 +83,10 @@ class NodeChoiceTest {
     void everyScoreListsItsCauses() {
         var cluster = new SmallCluster("n1", "n2");
         var placed =
-                cluster.resource(dummy("a", "resource-stickiness", "7"))
-                        .prefer("a", "n1", "50")
-                        .running("a", "n1")
-                        .place();
+                Stages.place(
+                        cluster.resource(dummy("a", "resource-stickiness", "7"))
+                                .prefer("a", "n1", "50")
+                                .running("a", "n1"));
         var resource = placed.resource("a");
         var node = placed.inventory().node("n1").orElseThrow();
         var causes =

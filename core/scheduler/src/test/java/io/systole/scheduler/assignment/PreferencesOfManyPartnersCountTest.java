@@ -1,10 +1,11 @@
 package io.systole.scheduler.assignment;
 
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.dummy;
 import static io.systole.scheduler.placement.ScoreLine.Stage.PRIMITIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.SmallCluster;
+import io.systole.clusters.SmallCluster;
+import io.systole.scheduler.Stages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,7 @@ class PreferencesOfManyPartnersCountTest {
         for (int i = 0; i < 12; i++)
             for (int k = 0; k < 12; k++) if (i != k) cluster.together(name(i), name(k), "INFINITY");
         cluster.prefer("r11", "n2", "1");
-        var placed = cluster.place();
+        var placed = Stages.place(cluster);
         for (int i = 0; i < 12; i++) assertEquals("n2", placed.node(name(i)), name(i));
     }
 
@@ -52,7 +53,7 @@ class PreferencesOfManyPartnersCountTest {
     }
 
     private static List<String> scores(SmallCluster cluster, String resource) {
-        return cluster.place().scores(PRIMITIVE, resource);
+        return Stages.place(cluster).scores(PRIMITIVE, resource);
     }
 
     private static String name(int number) {

@@ -2,7 +2,8 @@ package io.systole.scheduler.capacity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.SmallCluster;
+import io.systole.clusters.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.inventory.Node;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +27,6 @@ class HashTableOrderTest {
     private static List<Node> nodes(int count) {
         String[] names =
                 IntStream.rangeClosed(1, count).mapToObj(id -> "n" + id).toArray(String[]::new);
-        return new SmallCluster(names).place().inventory().nodes();
+        return Stages.place(new SmallCluster(names)).inventory().nodes();
     }
 }

@@ -1,10 +1,11 @@
 package io.systole.scheduler.constraint;
 
-import static io.systole.scheduler.SmallCluster.cloneOf;
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.cloneOf;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.SmallCluster;
+import io.systole.clusters.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.constraint.Ordering.AtLeast;
 import io.systole.scheduler.constraint.Ordering.Event;
 import io.systole.scheduler.constraint.Ordering.Pair;
@@ -44,7 +45,7 @@ class OrderingsAreExpandedTest {
     }
 
     private List<String> orderings(String constraint) {
-        return cluster.constraint(constraint).place().constraints().orderings().stream()
+        return Stages.place(cluster.constraint(constraint)).constraints().orderings().stream()
                 .map(OrderingsAreExpandedTest::describe)
                 .toList();
     }

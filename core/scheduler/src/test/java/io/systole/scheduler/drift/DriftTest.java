@@ -1,16 +1,17 @@
 package io.systole.scheduler.drift;
 
-import static io.systole.scheduler.PastOperation.NO_PARAMETERS;
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.meta;
-import static io.systole.scheduler.SmallCluster.parameters;
-import static io.systole.scheduler.SmallCluster.primitive;
+import static io.systole.clusters.PastOperation.NO_PARAMETERS;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.meta;
+import static io.systole.clusters.SmallCluster.parameters;
+import static io.systole.clusters.SmallCluster.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.clusters.PastOperation;
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.PastOperation;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.drift.Drift.Secrets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,10 +33,9 @@ class DriftTest {
 
     private Drift drift(String resource, PastOperation... entries) {
         var situation =
-                new SmallCluster("xen1")
-                        .history("xen1", "web", entries)
-                        .resource(resource)
-                        .situation(Policy.PACEMAKER);
+                Stages.situation(
+                        new SmallCluster("xen1").history("xen1", "web", entries).resource(resource),
+                        Policy.PACEMAKER);
         return Drift.detect(situation, secrets);
     }
 

@@ -1,16 +1,17 @@
 package io.systole.scheduler.explain;
 
-import static io.systole.scheduler.SmallCluster.cloneOf;
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.cloneOf;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.SmallCluster;
+import io.systole.clusters.SmallCluster;
+import io.systole.scheduler.Stages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CopyLimitWarningTest {
     private static List<PlanLimitWarning> of(SmallCluster cluster) {
-        var placed = cluster.place();
+        var placed = Stages.place(cluster);
         return PlanLimitWarning.of(placed.inventory(), placed.assignment());
     }
 

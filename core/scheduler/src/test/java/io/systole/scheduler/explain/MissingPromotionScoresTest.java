@@ -1,11 +1,12 @@
 package io.systole.scheduler.explain;
 
-import static io.systole.scheduler.SmallCluster.cloneOf;
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.cloneOf;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class MissingPromotionScoresTest {
     }
 
     private static Why why(SmallCluster cluster) {
-        return cluster.schedule(Policy.PACEMAKER).explanation().why("disks").getFirst();
+        return Stages.schedule(cluster, Policy.PACEMAKER).explanation().why("disks").getFirst();
     }
 
     @Test

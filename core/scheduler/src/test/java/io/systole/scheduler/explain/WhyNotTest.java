@@ -1,15 +1,16 @@
 package io.systole.scheduler.explain;
 
-import static io.systole.scheduler.SmallCluster.cloneOf;
-import static io.systole.scheduler.SmallCluster.dummy;
-import static io.systole.scheduler.SmallCluster.group;
-import static io.systole.scheduler.SmallCluster.needy;
+import static io.systole.clusters.SmallCluster.cloneOf;
+import static io.systole.clusters.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.group;
+import static io.systole.clusters.SmallCluster.needy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.explain.WhyNot.Verdict;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /// What keeps a resource from a node, and what would change it.
 class WhyNotTest {
     private static Explanation explain(SmallCluster cluster) {
-        return cluster.schedule(Policy.PACEMAKER).explanation();
+        return Stages.schedule(cluster, Policy.PACEMAKER).explanation();
     }
 
     private static WhyNot ask(SmallCluster cluster, String resource, String node) {

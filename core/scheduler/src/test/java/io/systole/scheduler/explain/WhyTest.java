@@ -1,13 +1,14 @@
 package io.systole.scheduler.explain;
 
-import static io.systole.scheduler.SmallCluster.dummy;
-import static io.systole.scheduler.SmallCluster.group;
-import static io.systole.scheduler.SmallCluster.vm;
+import static io.systole.clusters.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.group;
+import static io.systole.clusters.SmallCluster.vm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.PastOperation;
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.PastOperation;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class WhyTest {
     }
 
     private static Explanation explain(SmallCluster cluster) {
-        return cluster.schedule(Policy.PACEMAKER).explanation();
+        return Stages.schedule(cluster, Policy.PACEMAKER).explanation();
     }
 
     @Test

@@ -1,12 +1,13 @@
 package io.systole.scheduler.fencing;
 
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.LOST;
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.LOST;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.Steps;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ class FencingPlannerTest {
                     .running("web", "xen2");
 
     private List<String> steps() {
-        return Steps.inRounds(cluster.schedule(Policy.PACEMAKER));
+        return Steps.inRounds(Stages.schedule(cluster, Policy.PACEMAKER));
     }
 
     @Test
@@ -74,7 +75,7 @@ class FencingPlannerTest {
                         .running("db", "xen1")
                         .running("web", "xen2")
                         .state("xen2", LOST);
-        return Steps.named(split.schedule(Policy.PACEMAKER), "stonith-xen2-reboot on xen2")
+        return Steps.named(Stages.schedule(split, Policy.PACEMAKER), "stonith-xen2-reboot on xen2")
                 .meta("priority_fencing_delay");
     }
 }

@@ -2,8 +2,9 @@ package io.systole.scheduler.graph;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ class GraphHeaderTest {
     private final SmallCluster cluster = new SmallCluster("xen1", "xen2");
 
     private Optional<String> limit(Policy policy) {
-        return cluster.schedule(policy).graph().header("migration-limit");
+        return Stages.schedule(cluster, policy).graph().header("migration-limit");
     }
 
     private Optional<String> limit(Policy policy, String set) {

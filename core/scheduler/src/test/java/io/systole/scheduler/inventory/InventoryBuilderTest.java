@@ -1,18 +1,18 @@
 package io.systole.scheduler.inventory;
 
-import static io.systole.scheduler.SmallCluster.cloneOf;
-import static io.systole.scheduler.SmallCluster.dummy;
-import static io.systole.scheduler.SmallCluster.group;
-import static io.systole.scheduler.SmallCluster.meta;
+import static io.systole.clusters.SmallCluster.cloneOf;
+import static io.systole.clusters.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.group;
+import static io.systole.clusters.SmallCluster.meta;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.config.ResourceDefinition.BundleDefinition;
 import io.systole.cib.config.ResourceDefinition.CloneDefinition;
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
 import io.systole.model.Role;
-import io.systole.scheduler.SmallCluster;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

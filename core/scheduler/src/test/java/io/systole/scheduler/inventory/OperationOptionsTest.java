@@ -1,18 +1,19 @@
 package io.systole.scheduler.inventory;
 
-import static io.systole.scheduler.SmallCluster.dummy;
-import static io.systole.scheduler.SmallCluster.group;
-import static io.systole.scheduler.SmallCluster.meta;
-import static io.systole.scheduler.SmallCluster.primitive;
+import static io.systole.clusters.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.group;
+import static io.systole.clusters.SmallCluster.meta;
+import static io.systole.clusters.SmallCluster.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Interval;
 import io.systole.model.Policy;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -28,11 +29,12 @@ class OperationOptionsTest {
     private OperationOptions of(TaskName task, long millis) {
         String web = primitive("web", meta + "<operations>" + operations + "</operations>");
         var inventory =
-                new SmallCluster("xen1", "xen2")
-                        .option("stonith-enabled", Boolean.toString(fencing))
-                        .resource(web)
-                        .section(defaults)
-                        .situation(Policy.PACEMAKER)
+                Stages.situation(
+                                new SmallCluster("xen1", "xen2")
+                                        .option("stonith-enabled", Boolean.toString(fencing))
+                                        .resource(web)
+                                        .section(defaults),
+                                Policy.PACEMAKER)
                         .inventory();
         var resource = inventory.resource("web").orElseThrow();
         return OperationOptions.of(
@@ -145,10 +147,11 @@ class OperationOptionsTest {
     @Test
     void operationsOfGroupsHaveOnlyDefaults() {
         var inventory =
-                new SmallCluster("xen1")
-                        .resource(group("g", dummy("a")))
-                        .section(DEFAULT_TIMEOUT)
-                        .situation(Policy.PACEMAKER)
+                Stages.situation(
+                                new SmallCluster("xen1")
+                                        .resource(group("g", dummy("a")))
+                                        .section(DEFAULT_TIMEOUT),
+                                Policy.PACEMAKER)
                         .inventory();
         var group = inventory.resource("g").orElseThrow();
         var options =

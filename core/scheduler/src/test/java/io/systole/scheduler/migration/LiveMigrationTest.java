@@ -1,12 +1,13 @@
 package io.systole.scheduler.migration;
 
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.dummy;
-import static io.systole.scheduler.SmallCluster.needy;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.needy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.Steps;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ class LiveMigrationTest {
                     .attribute("xen1", "standby", "on");
 
     private List<String> steps() {
-        return Steps.inRounds(cluster.schedule(Policy.PACEMAKER));
+        return Steps.inRounds(Stages.schedule(cluster, Policy.PACEMAKER));
     }
 
     @Test
@@ -89,7 +90,7 @@ class LiveMigrationTest {
                 .resource(dummy("vm", "allow-migrate", "true", "on-drain", "relocate"))
                 .running("vm", "xen1")
                 .constraint("<rsc_order id='db-then-vm' first='db' then='vm'/>");
-        var schedule = cluster.schedule(Policy.CONTINUITY);
+        var schedule = Stages.schedule(cluster, Policy.CONTINUITY);
         assertEquals(
                 List.of(
                         "vm_stop_0 on xen1",
@@ -101,7 +102,7 @@ class LiveMigrationTest {
     }
 
     private Optional<String> timeout(String task, Policy policy) {
-        return Steps.named(cluster.schedule(policy), "vm_%s_0 on xen1".formatted(task))
+        return Steps.named(Stages.schedule(cluster, policy), "vm_%s_0 on xen1".formatted(task))
                 .meta("timeout");
     }
 }

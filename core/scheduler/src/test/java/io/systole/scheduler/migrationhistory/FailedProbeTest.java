@@ -1,11 +1,12 @@
 package io.systole.scheduler.migrationhistory;
 
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.primitive;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ class FailedProbeTest {
                         .running("web", "a")
                         .history("b", "web", op("stop").rc(1));
         for (Policy policy : Policy.values())
-            assertEquals(List.of(), Steps.inRounds(cluster.schedule(policy)), policy.toString());
+            assertEquals(
+                    List.of(), Steps.inRounds(Stages.schedule(cluster, policy)), policy.toString());
     }
 }

@@ -1,13 +1,14 @@
 package io.systole.scheduler.notification;
 
-import static io.systole.scheduler.SmallCluster.LOST;
-import static io.systole.scheduler.SmallCluster.cloneOf;
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.LOST;
+import static io.systole.clusters.SmallCluster.cloneOf;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.Steps;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ class NotificationsTest {
     }
 
     private static Schedule schedule(SmallCluster cluster) {
-        return cluster.schedule(Policy.PACEMAKER);
+        return Stages.schedule(cluster, Policy.PACEMAKER);
     }
 
     @Test

@@ -1,12 +1,13 @@
 package io.systole.scheduler.ordering;
 
-import static io.systole.scheduler.SmallCluster.dummy;
-import static io.systole.scheduler.SmallCluster.group;
+import static io.systole.clusters.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.plan.ActionOrder;
 import io.systole.scheduler.plan.ActionOrder.End;
 import io.systole.scheduler.plan.OrderFlag;
@@ -18,7 +19,7 @@ class LiveEquivalentsTest {
     private final SmallCluster cluster = new SmallCluster("n1", "n2");
 
     private List<String> added(String first, TaskName firstTask, String then, TaskName thenTask) {
-        var placed = cluster.place();
+        var placed = Stages.place(cluster);
         var order =
                 new ActionOrder(
                         ActionOrder.side(placed.resource(first), firstTask),

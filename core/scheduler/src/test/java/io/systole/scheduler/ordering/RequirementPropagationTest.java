@@ -1,12 +1,12 @@
 package io.systole.scheduler.ordering;
 
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Task;
-import io.systole.scheduler.SmallCluster;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.OrderFlag;

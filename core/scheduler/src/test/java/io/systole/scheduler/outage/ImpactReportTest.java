@@ -1,16 +1,17 @@
 package io.systole.scheduler.outage;
 
-import static io.systole.scheduler.PastOperation.NO_PARAMETERS;
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.dummy;
-import static io.systole.scheduler.SmallCluster.needy;
+import static io.systole.clusters.PastOperation.NO_PARAMETERS;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.needy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class ImpactReportTest {
     private static final String DB_THEN_WEB = "<rsc_order id='db-web' first='db' then='web'/>";
 
     private static ImpactReport impact(SmallCluster cluster, Policy policy) {
-        return cluster.schedule(policy).impact();
+        return Stages.schedule(cluster, policy).impact();
     }
 
     private static ResourceImpact of(ImpactReport impact, String resource) {

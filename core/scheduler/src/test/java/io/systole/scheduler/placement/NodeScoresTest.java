@@ -2,8 +2,9 @@ package io.systole.scheduler.placement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Score;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class NodeScoresTest {
     @Test
     void aRemovedNodeNoLongerHasAScoreOfZero() {
-        List<Node> nodes = new SmallCluster("n1").place().inventory().nodes();
+        List<Node> nodes = Stages.place(new SmallCluster("n1")).inventory().nodes();
         var scores = new NodeScores(nodes);
         scores.set(nodes.getFirst(), Score.ZERO, Cause.CAPACITY, "");
         assertEquals(List.of(), scores.nonZeroNodes());

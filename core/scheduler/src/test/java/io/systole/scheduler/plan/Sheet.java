@@ -1,11 +1,12 @@
 package io.systole.scheduler.plan;
 
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.dummy;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Interval;
 import io.systole.model.TaskName;
 import io.systole.scheduler.PlacedCluster;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
@@ -23,7 +24,7 @@ public final class Sheet {
     private final Set<String> impossible = new HashSet<>();
 
     private Sheet(SmallCluster cluster) {
-        this.cluster = cluster.place();
+        this.cluster = Stages.place(cluster);
         this.draft =
                 new PlanDraft(this.cluster.inventory().all().size(), new Plain(), this::verdict);
     }

@@ -1,10 +1,11 @@
 package io.systole.scheduler.precedence;
 
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,6 @@ class RestartsAfterBootTest {
     }
 
     private List<String> rounds() {
-        return Steps.inRounds(cluster.schedule(Policy.CONTINUITY));
+        return Steps.inRounds(Stages.schedule(cluster, Policy.CONTINUITY));
     }
 }

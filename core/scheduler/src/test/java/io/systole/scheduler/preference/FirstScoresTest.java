@@ -1,13 +1,14 @@
 package io.systole.scheduler.preference;
 
-import static io.systole.scheduler.SmallCluster.dummy;
-import static io.systole.scheduler.SmallCluster.group;
+import static io.systole.clusters.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.group;
 import static io.systole.scheduler.placement.ScoreLine.Stage.GROUP;
 import static io.systole.scheduler.placement.ScoreLine.Stage.PRIMITIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.scheduler.SmallCluster;
+import io.systole.clusters.SmallCluster;
+import io.systole.scheduler.Stages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,9 +18,9 @@ class FirstScoresTest {
     @Test
     void aGroupsLocationCountsOnlyForItsFirstMember() {
         var placed =
-                cluster.resource(group("g", dummy("m1"), dummy("m2")))
-                        .prefer("g", "n2", "100")
-                        .place();
+                Stages.place(
+                        cluster.resource(group("g", dummy("m1"), dummy("m2")))
+                                .prefer("g", "n2", "100"));
         assertEquals(List.of("0", "100"), placed.scores(GROUP, "g"));
         assertEquals(List.of("0", "100"), placed.scores(GROUP, "m1"));
         assertEquals(List.of("0", "0"), placed.scores(GROUP, "m2"));
@@ -28,34 +29,34 @@ class FirstScoresTest {
     @Test
     void aRuleAppliesToEveryMatchingNode() {
         var placed =
-                cluster.attribute("n2", "site", "b")
-                        .resource(dummy("a"))
-                        .constraint(
-                                "<rsc_location id='l' rsc='a'><rule id='r' score='30'>"
-                                        + "<expression id='e' attribute='site' operation='eq' value='b'/></rule></rsc_location>")
-                        .place();
+                Stages.place(
+                        cluster.attribute("n2", "site", "b")
+                                .resource(dummy("a"))
+                                .constraint(
+                                        "<rsc_location id='l' rsc='a'><rule id='r' score='30'>"
+                                                + "<expression id='e' attribute='site' operation='eq' value='b'/></rule></rsc_location>"));
         assertEquals(List.of("0", "30"), placed.scores(PRIMITIVE, "a"));
     }
 
     @Test
     void theScoreOfARuleCanComeFromANodeAttribute() {
         var placed =
-                cluster.attribute("n1", "weight", "12")
-                        .resource(dummy("a"))
-                        .constraint(
-                                "<rsc_location id='l' rsc='a'><rule id='r' score-attribute='weight'>"
-                                        + "<expression id='e' attribute='weight' operation='defined'/></rule></rsc_location>")
-                        .place();
+                Stages.place(
+                        cluster.attribute("n1", "weight", "12")
+                                .resource(dummy("a"))
+                                .constraint(
+                                        "<rsc_location id='l' rsc='a'><rule id='r' score-attribute='weight'>"
+                                                + "<expression id='e' attribute='weight' operation='defined'/></rule></rsc_location>"));
         assertEquals(List.of("12", "0"), placed.scores(PRIMITIVE, "a"));
     }
 
     @Test
     void exclusiveDiscoveryBansAllOtherNodes() {
         var placed =
-                cluster.resource(dummy("a"))
-                        .constraint(
-                                "<rsc_location id='l' rsc='a' node='n2' score='5' resource-discovery='exclusive'/>")
-                        .place();
+                Stages.place(
+                        cluster.resource(dummy("a"))
+                                .constraint(
+                                        "<rsc_location id='l' rsc='a' node='n2' score='5' resource-discovery='exclusive'/>"));
         assertEquals(List.of("-INFINITY", "5"), placed.scores(PRIMITIVE, "a"));
         assertTrue(placed.assignment().hasExclusiveDiscovery(placed.resource("a")));
     }
@@ -63,10 +64,11 @@ class FirstScoresTest {
     @Test
     void aPatternAppliesToAllMatchingResources() {
         var placed =
-                cluster.resource(dummy("vm-web"))
-                        .resource(dummy("db"))
-                        .constraint("<rsc_location id='l' rsc-pattern='^vm-' node='n2' score='5'/>")
-                        .place();
+                Stages.place(
+                        cluster.resource(dummy("vm-web"))
+                                .resource(dummy("db"))
+                                .constraint(
+                                        "<rsc_location id='l' rsc-pattern='^vm-' node='n2' score='5'/>"));
         assertEquals(List.of("0", "5"), placed.scores(PRIMITIVE, "vm-web"));
         assertEquals(List.of("0", "0"), placed.scores(PRIMITIVE, "db"));
     }
@@ -74,30 +76,32 @@ class FirstScoresTest {
     @Test
     void aMissingTicketKeepsAResourceStopped() {
         var placed =
-                cluster.resource(dummy("a"))
-                        .constraint("<rsc_ticket id='t' rsc='a' ticket='site' loss-policy='stop'/>")
-                        .place();
+                Stages.place(
+                        cluster.resource(dummy("a"))
+                                .constraint(
+                                        "<rsc_ticket id='t' rsc='a' ticket='site' loss-policy='stop'/>"));
         assertEquals("-", placed.node("a"));
     }
 
     @Test
     void aGrantedTicketChangesNothing() {
         var placed =
-                cluster.resource(dummy("a"))
-                        .constraint("<rsc_ticket id='t' rsc='a' ticket='site' loss-policy='stop'/>")
-                        .grantTicket("site")
-                        .place();
+                Stages.place(
+                        cluster.resource(dummy("a"))
+                                .constraint(
+                                        "<rsc_ticket id='t' rsc='a' ticket='site' loss-policy='stop'/>")
+                                .grantTicket("site"));
         assertEquals("n1", placed.node("a"));
     }
 
     @Test
     void aLostTicketCanFreezeAResource() {
         var placed =
-                cluster.resource(dummy("a"))
-                        .running("a", "n2")
-                        .constraint(
-                                "<rsc_ticket id='t' rsc='a' ticket='site' loss-policy='freeze'/>")
-                        .place();
+                Stages.place(
+                        cluster.resource(dummy("a"))
+                                .running("a", "n2")
+                                .constraint(
+                                        "<rsc_ticket id='t' rsc='a' ticket='site' loss-policy='freeze'/>"));
         assertEquals("n2", placed.node("a"));
         assertTrue(placed.assignment().isBlocked(placed.resource("a")));
     }
@@ -105,10 +109,10 @@ class FirstScoresTest {
     @Test
     void resourcesLeaveAnUnhealthyNodeIfConfigured() {
         var placed =
-                cluster.option("node-health-strategy", "migrate-on-red")
-                        .attribute("n1", "#health-disk", "red")
-                        .resource(dummy("a"))
-                        .place();
+                Stages.place(
+                        cluster.option("node-health-strategy", "migrate-on-red")
+                                .attribute("n1", "#health-disk", "red")
+                                .resource(dummy("a")));
         assertEquals(List.of("-INFINITY", "0"), placed.scores(PRIMITIVE, "a"));
     }
 }

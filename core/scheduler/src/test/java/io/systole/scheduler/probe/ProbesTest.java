@@ -1,12 +1,13 @@
 package io.systole.scheduler.probe;
 
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.cloneOf;
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.cloneOf;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ class ProbesTest {
     private final SmallCluster cluster = new SmallCluster("xen1", "xen2");
 
     private List<String> steps() {
-        return Steps.inRounds(cluster.schedule(Policy.PACEMAKER));
+        return Steps.inRounds(Stages.schedule(cluster, Policy.PACEMAKER));
     }
 
     @Test

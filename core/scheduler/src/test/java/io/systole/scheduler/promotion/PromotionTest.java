@@ -1,11 +1,12 @@
 package io.systole.scheduler.promotion;
 
-import static io.systole.scheduler.SmallCluster.cloneOf;
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.cloneOf;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Role;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,18 +23,18 @@ class PromotionTest {
     /// The nodes on which an instance gets the promoted role.
     private List<String> promoted(int most) {
         var placed =
-                cluster.resource(
-                                cloneOf(
-                                        "dbs",
-                                        dummy("db"),
-                                        "promotable",
-                                        "true",
-                                        "promoted-max",
-                                        Integer.toString(most)))
-                        .running("db", "xen1")
-                        .running("db", "xen2")
-                        .running("db", "xen3")
-                        .place();
+                Stages.place(
+                        cluster.resource(
+                                        cloneOf(
+                                                "dbs",
+                                                dummy("db"),
+                                                "promotable",
+                                                "true",
+                                                "promoted-max",
+                                                Integer.toString(most)))
+                                .running("db", "xen1")
+                                .running("db", "xen2")
+                                .running("db", "xen3"));
         return placed.resource("dbs").children().stream()
                 .filter(instance -> placed.assignment().nextRole(instance) == Role.PROMOTED)
                 .map(instance -> placed.node(instance.id()))

@@ -1,9 +1,9 @@
 package io.systole.scheduler.recurring;
 
-import static io.systole.scheduler.SmallCluster.primitive;
+import static io.systole.clusters.SmallCluster.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.scheduler.SmallCluster;
+import io.systole.clusters.SmallCluster;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.Sheet;

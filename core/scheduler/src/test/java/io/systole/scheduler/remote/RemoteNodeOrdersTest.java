@@ -1,12 +1,13 @@
 package io.systole.scheduler.remote;
 
-import static io.systole.scheduler.SmallCluster.LOST;
-import static io.systole.scheduler.SmallCluster.dummy;
-import static io.systole.scheduler.SmallCluster.meta;
+import static io.systole.clusters.SmallCluster.LOST;
+import static io.systole.clusters.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.meta;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class RemoteNodeOrdersTest {
     }
 
     private List<String> steps() {
-        return Steps.inRounds(cluster.schedule(Policy.PACEMAKER));
+        return Steps.inRounds(Stages.schedule(cluster, Policy.PACEMAKER));
     }
 
     @Test

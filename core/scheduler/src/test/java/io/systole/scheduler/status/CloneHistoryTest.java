@@ -1,16 +1,17 @@
 package io.systole.scheduler.status;
 
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.cloneOf;
-import static io.systole.scheduler.SmallCluster.dummy;
-import static io.systole.scheduler.SmallCluster.group;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.cloneOf;
+import static io.systole.clusters.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.clusters.PastOperation;
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
 import io.systole.model.Role;
-import io.systole.scheduler.PastOperation;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.ScoreChange;
 import io.systole.scheduler.situation.Situation;
@@ -21,7 +22,7 @@ class CloneHistoryTest {
     private final SmallCluster cluster = new SmallCluster("xen1", "xen2");
 
     private Situation interpret() {
-        return cluster.situation(Policy.PACEMAKER);
+        return Stages.situation(cluster, Policy.PACEMAKER);
     }
 
     private static Resource resource(Situation situation, String id) {

@@ -1,18 +1,19 @@
 package io.systole.scheduler.status;
 
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.dummy;
-import static io.systole.scheduler.SmallCluster.meta;
-import static io.systole.scheduler.SmallCluster.primitive;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.meta;
+import static io.systole.clusters.SmallCluster.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.clusters.PastOperation;
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
 import io.systole.model.Role;
 import io.systole.model.Task;
-import io.systole.scheduler.PastOperation;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.ResourceActivity;
@@ -32,10 +33,13 @@ class FailuresTest {
     private String operations = "<op id='m' name='monitor' interval='10s'/>";
 
     private Situation after(PastOperation... entries) {
-        return cluster.resource(
-                        primitive("web", meta + "<operations>" + operations + "</operations>"))
-                .history("xen1", "web", entries)
-                .situation(Policy.PACEMAKER);
+        return Stages.situation(
+                cluster.resource(
+                                primitive(
+                                        "web",
+                                        meta + "<operations>" + operations + "</operations>"))
+                        .history("xen1", "web", entries),
+                Policy.PACEMAKER);
     }
 
     private static Primitive web(Situation situation) {
@@ -179,11 +183,12 @@ class FailuresTest {
     @Test
     void nodesOfAMultiplyActiveResourceAreInTheOrderOfReading() {
         var situation =
-                new SmallCluster("xen2", "xen1")
-                        .resource(dummy("web"))
-                        .running("web", "xen2")
-                        .running("web", "xen1")
-                        .situation(Policy.PACEMAKER);
+                Stages.situation(
+                        new SmallCluster("xen2", "xen1")
+                                .resource(dummy("web"))
+                                .running("web", "xen2")
+                                .running("web", "xen1"),
+                        Policy.PACEMAKER);
         assertEquals("[xen2, xen1]", of(situation).active().toString());
     }
 
@@ -193,7 +198,7 @@ class FailuresTest {
         PastOperation unanswered =
                 op("monitor").every(10_000).call(3).rc(1, 0).with("op-status", "8").at(NOW - 5);
         assertTrue(of(after(started(), unanswered)).failed());
-        var continuity = cluster.situation(Policy.CONTINUITY);
+        var continuity = Stages.situation(cluster, Policy.CONTINUITY);
         assertFalse(of(continuity).failed());
         assertEquals(Role.STARTED, of(continuity).role());
     }

@@ -1,10 +1,11 @@
 package io.systole.scheduler.status;
 
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import org.junit.jupiter.api.Test;
 
 class GuestsTest {
@@ -12,15 +13,16 @@ class GuestsTest {
     @Test
     void aGuestThatRunsInsideItselfCanNotBeFenced() {
         var situation =
-                new SmallCluster("xen1", "xen2")
-                        .option("stonith-enabled", "true")
-                        .resource(
-                                "<bundle id='b'><podman image='i' replicas='3'/><network control-port='9999'/>"
-                                        + dummy("a")
-                                        + "</bundle>")
-                        .state("b-1", "remote_node='true'")
-                        .running("b-podman-1", "b-1")
-                        .situation(Policy.PACEMAKER);
+                Stages.situation(
+                        new SmallCluster("xen1", "xen2")
+                                .option("stonith-enabled", "true")
+                                .resource(
+                                        "<bundle id='b'><podman image='i' replicas='3'/><network control-port='9999'/>"
+                                                + dummy("a")
+                                                + "</bundle>")
+                                .state("b-1", "remote_node='true'")
+                                .running("b-podman-1", "b-1"),
+                        Policy.PACEMAKER);
         var guest = situation.inventory().node("b-1").orElseThrow();
         assertFalse(situation.canFence(guest));
     }

@@ -1,13 +1,14 @@
 package io.systole.scheduler.status;
 
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.clusters.PastOperation;
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.PastOperation;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import org.junit.jupiter.api.Test;
 
 /// A host that is lost during its shutdown looks as if it had left in good order. Here the migration of a VM from xen1 to xen2 has
@@ -26,9 +27,10 @@ class LostDuringShutdownTest {
 
     private static boolean isFenced(String host, SmallCluster cluster) {
         var situation =
-                cluster.state(host, SmallCluster.LOST)
-                        .transientAttribute(host, "shutdown", "1900")
-                        .situation(Policy.CONTINUITY);
+                Stages.situation(
+                        cluster.state(host, SmallCluster.LOST)
+                                .transientAttribute(host, "shutdown", "1900"),
+                        Policy.CONTINUITY);
         return situation.of(situation.inventory().node(host).orElseThrow()).fencing().isPresent();
     }
 

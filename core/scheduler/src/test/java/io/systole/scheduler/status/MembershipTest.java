@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.situation.NodeCondition;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class MembershipTest {
     }
 
     private Seen see(String state) {
-        var situation = cluster.state("xen1", state).situation(Policy.PACEMAKER);
+        var situation = Stages.situation(cluster.state("xen1", state), Policy.PACEMAKER);
         return new Seen(situation.of(situation.inventory().node("xen1").orElseThrow()));
     }
 

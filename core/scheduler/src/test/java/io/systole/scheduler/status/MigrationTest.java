@@ -1,15 +1,16 @@
 package io.systole.scheduler.status;
 
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.clusters.PastOperation;
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
 import io.systole.model.Role;
-import io.systole.scheduler.PastOperation;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
@@ -38,7 +39,7 @@ class MigrationTest {
     }
 
     private static ResourceActivity vm(List<PastOperation> onXen1, List<PastOperation> onXen2) {
-        return vm(cluster(onXen1, onXen2).situation(Policy.PACEMAKER));
+        return vm(Stages.situation(cluster(onXen1, onXen2), Policy.PACEMAKER));
     }
 
     private static ResourceActivity vm(Situation situation) {
@@ -79,11 +80,12 @@ class MigrationTest {
     void ifTheTargetIsDownItHasFailedOnTheSource() {
         var vm =
                 vm(
-                        cluster(List.of(departure(17)), List.of())
-                                .state(
-                                        "xen2",
-                                        "in_ccm='false' crmd='offline' join='down' expected='down'")
-                                .situation(Policy.PACEMAKER));
+                        Stages.situation(
+                                cluster(List.of(departure(17)), List.of())
+                                        .state(
+                                                "xen2",
+                                                "in_ccm='false' crmd='offline' join='down' expected='down'"),
+                                Policy.PACEMAKER));
         assertActiveOn("[xen1]", vm);
         assertTrue(vm.failed() && vm.stopToRecover());
         assertFalse(vm.migratable());
@@ -141,8 +143,11 @@ class MigrationTest {
     @Test
     void duringTheMigrationTheSourceIsTheCurrentNodeOnlyIfItIsStillActiveThere() {
         var situation =
-                cluster(List.of(departure(17), op("stop").call(18)), List.of(foundStopped(2)))
-                        .situation(Policy.PACEMAKER);
+                Stages.situation(
+                        cluster(
+                                List.of(departure(17), op("stop").call(18)),
+                                List.of(foundStopped(2))),
+                        Policy.PACEMAKER);
         var vm = situation.inventory().resource("vm").orElseThrow();
         assertEquals(Optional.of("xen2"), situation.currentNode(vm).map(Object::toString));
     }
@@ -158,13 +163,14 @@ class MigrationTest {
     @Test
     void aMigrationAwayFromAHostThatWillBeFencedForAFailureContinues() {
         var situation =
-                cluster(
-                                List.of(op("start").call(7), departure(-1).pending()),
-                                List.of(foundStopped(2)))
-                        .option("stonith-enabled", "true")
-                        .resource(dummy("shop"))
-                        .history("xen1", "shop", op("stop").call(8).rc(1, 0).lastFailure())
-                        .situation(Policy.CONTINUITY);
+                Stages.situation(
+                        cluster(
+                                        List.of(op("start").call(7), departure(-1).pending()),
+                                        List.of(foundStopped(2)))
+                                .option("stonith-enabled", "true")
+                                .resource(dummy("shop"))
+                                .history("xen1", "shop", op("stop").call(8).rc(1, 0).lastFailure()),
+                        Policy.CONTINUITY);
         var xen1 = situation.inventory().node("xen1").orElseThrow();
         assertTrue(situation.of(xen1).isBeingEvacuated());
         var vm = vm(situation);

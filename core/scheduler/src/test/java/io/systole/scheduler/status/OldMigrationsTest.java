@@ -1,14 +1,15 @@
 package io.systole.scheduler.status;
 
-import static io.systole.scheduler.PastOperation.op;
-import static io.systole.scheduler.SmallCluster.dummy;
+import static io.systole.clusters.PastOperation.op;
+import static io.systole.clusters.SmallCluster.dummy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.clusters.PastOperation;
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.PastOperation;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.scheduler.situation.ResourceActivity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,8 @@ class OldMigrationsTest {
 
     private static ResourceActivity vm(SmallCluster cluster) {
         var situation =
-                cluster.resource(dummy("vm", "allow-migrate", "true")).situation(Policy.CONTINUITY);
+                Stages.situation(
+                        cluster.resource(dummy("vm", "allow-migrate", "true")), Policy.CONTINUITY);
         return situation.of(situation.inventory().resource("vm").orElseThrow());
     }
 

@@ -1,13 +1,14 @@
 package io.systole.scheduler.status;
 
-import static io.systole.scheduler.PastOperation.op;
+import static io.systole.clusters.PastOperation.op;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.systole.clusters.PastOperation;
+import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-import io.systole.scheduler.PastOperation;
-import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.Stages;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionRun;
@@ -100,7 +101,7 @@ class RemovedMachinesAreForgottenTest {
         var cluster = new SmallCluster("xen1", "xen2");
         if (!onXen1.isEmpty()) cluster.history("xen1", "vm", onXen1.toArray(PastOperation[]::new));
         if (!onXen2.isEmpty()) cluster.history("xen2", "vm", onXen2.toArray(PastOperation[]::new));
-        return cluster.schedule(Policy.CONTINUITY).graph();
+        return Stages.schedule(cluster, Policy.CONTINUITY).graph();
     }
 
     private static List<Step> firstSteps(TransitionGraph graph) {

@@ -1,7 +1,8 @@
-package io.systole.scheduler;
+package io.systole.clusters;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /// One operation in a node's history of a resource. It was successful, unless a test says otherwise.
 public final class PastOperation {
@@ -10,7 +11,8 @@ public final class PastOperation {
 
     private final String task;
     private final Map<String, String> more = new LinkedHashMap<>();
-    private boolean lastFailure;
+    private Optional<String> slot = Optional.empty();
+    private int step = 1;
     private long interval;
     private int call = 1;
     private int exitCode;
@@ -60,7 +62,24 @@ public final class PastOperation {
 
     /// Recorded as the last failure, which a later success doesn't replace.
     public PastOperation lastFailure() {
-        lastFailure = true;
+        return recordedAs("last_failure_0");
+    }
+
+    /// @param suffix of the entry's id, such as `last_0`
+    public PastOperation recordedAs(String suffix) {
+        slot = Optional.of(suffix);
+        return this;
+    }
+
+    /// @param number of its step in the transition, which may carry a note
+    public PastOperation step(int number) {
+        step = number;
+        return this;
+    }
+
+    /// @param code the executor's: 2 is a timeout
+    public PastOperation status(int code) {
+        status = code;
         return this;
     }
 
@@ -77,9 +96,10 @@ public final class PastOperation {
 
     String xml(String resource, String node) {
         String key = "%s_%s_%d".formatted(resource, task, interval);
-        String transition = "1:1:%d:11111111-2222-3333-4444-555555555555".formatted(expected);
+        String transition =
+                "%d:1:%d:11111111-2222-3333-4444-555555555555".formatted(step, expected);
         var attributes = new LinkedHashMap<String, String>();
-        attributes.put("id", lastFailure ? resource + "_last_failure_0" : key);
+        attributes.put("id", slot.map(it -> resource + "_" + it).orElse(key));
         attributes.put("operation_key", key);
         attributes.put("operation", task);
         attributes.put("interval", Long.toString(interval));

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Plans every available document under `continuity`, and checks every plan against the promises.
-class RecordedPlansTest {
+class RecordedPlansIT {
     private static final Path HOME = Path.of(System.getProperty("systole.home", "../.."));
     private static final Instant PRESENT = Instant.parse("2026-07-01T12:00:00Z");
 

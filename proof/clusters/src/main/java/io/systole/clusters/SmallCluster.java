@@ -1,18 +1,13 @@
-package io.systole.scheduler;
+package io.systole.clusters;
 
-import static io.systole.scheduler.PastOperation.op;
+import static io.systole.clusters.PastOperation.op;
 
 import io.systole.cib.Cib;
+import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import io.systole.model.Policy;
-import io.systole.scheduler.assignment.Assigner;
-import io.systole.scheduler.constraint.Constraints;
-import io.systole.scheduler.inventory.Inventory;
-import io.systole.scheduler.placement.Holds;
-import io.systole.scheduler.preference.Preferences;
-import io.systole.scheduler.situation.Situation;
-import io.systole.scheduler.status.InterpretedStatus;
+import io.systole.cib.xml.XmlTreeReader;
+import java.io.StringReader;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +44,7 @@ public final class SmallCluster {
     private final StringBuilder sections = new StringBuilder();
     private final StringBuilder tickets = new StringBuilder();
     private boolean quorate = true;
+    private String release = "validate-with='pacemaker-3.9'";
     private int constraintCount;
 
     public SmallCluster(String... nodes) {
@@ -94,17 +90,31 @@ public final class SmallCluster {
     }
 
     private static String block(String element, String id, String... namesAndValues) {
-        var pairs = new StringBuilder();
+        var values = new LinkedHashMap<String, String>();
         for (int i = 0; i < namesAndValues.length; i += 2)
-            pairs.append(pair(id, namesAndValues[i], namesAndValues[i + 1]));
+            values.putIfAbsent(namesAndValues[i], namesAndValues[i + 1]);
+        return block(element, id, values);
+    }
+
+    /// Returns an element of name-value pairs, such as `utilization`, or nothing if there are none.
+    public static String block(String element, String id, Map<String, String> values) {
+        if (values.isEmpty()) return "";
+        var pairs = new StringBuilder();
+        values.forEach((name, value) -> pairs.append(pair(id, name, value)));
         return "<%1$s id='%2$s-%1$s'>%3$s</%1$s>".formatted(element, id, pairs);
     }
 
     private static String pair(String id, String name, String value) {
-        return "<nvpair id='%1$s-%2$s' name='%2$s' value='%3$s'/>".formatted(id, name, value);
+        return "<nvpair id='%s-%s' name='%s' value='%s'/>"
+                .formatted(id, name.replace("#", ""), name, value.replace("'", "&apos;"));
     }
 
     // ---- The configuration.
+
+    public SmallCluster release(String schema, String featureSet) {
+        release = "validate-with='%s' crm_feature_set='%s'".formatted(schema, featureSet);
+        return this;
+    }
 
     public SmallCluster option(String name, String value) {
         options.put(name, value);
@@ -176,8 +186,14 @@ public final class SmallCluster {
 
     /// The history is of the agent that the resource has been given before this call, or else of a `Dummy`.
     public SmallCluster history(String node, String resource, PastOperation... operations) {
+        return history(node, resource, agentOf(resource), List.of(operations));
+    }
+
+    /// @param agent its attributes, as XML
+    public SmallCluster history(
+            String node, String resource, String agent, List<PastOperation> operations) {
         var histories = of(node).histories;
-        histories.append("<lrm_resource id='%s' %s>".formatted(resource, agentOf(resource)));
+        histories.append("<lrm_resource id='%s' %s>".formatted(resource, agent));
         for (PastOperation operation : operations) histories.append(operation.xml(resource, node));
         histories.append("</lrm_resource>");
         return this;
@@ -221,6 +237,11 @@ public final class SmallCluster {
         };
     }
 
+    public Element document() {
+        return XmlTreeReader.parse(new StringReader(xml()), "small.xml")
+                .orElseThrow(problem -> new IllegalStateException(problem.toString()));
+    }
+
     private String xml() {
         var optionTexts = new StringBuilder();
         options.forEach((name, value) -> optionTexts.append(pair("option", name, value)));
@@ -241,7 +262,7 @@ public final class SmallCluster {
             if (!text.state.isEmpty()) states.append(stateText(name, text));
         });
         return """
-        <cib validate-with='pacemaker-3.9' have-quorum='%b' dc-uuid='1' epoch='1' num_updates='0' admin_epoch='0'>
+        <cib %s have-quorum='%b' dc-uuid='1' epoch='1' num_updates='0' admin_epoch='0'>
         <configuration>
         <crm_config><cluster_property_set id='options'>%s</cluster_property_set></crm_config>
         <nodes>%s</nodes><resources>%s</resources><constraints>%s</constraints>%s
@@ -250,6 +271,7 @@ public final class SmallCluster {
         </cib>
         """
                 .formatted(
+                        release,
                         quorate,
                         optionTexts,
                         nodeTexts,
@@ -276,25 +298,5 @@ public final class SmallCluster {
                         text.state,
                         text.transientAttributes,
                         text.histories);
-    }
-
-    public Situation situation(Policy policy) {
-        return InterpretedStatus.read(Inventory.expand(cib(), NOW, policy));
-    }
-
-    public Schedule schedule(Policy policy) {
-        return Scheduler.schedule(cib(), NOW, policy);
-    }
-
-    public PlacedCluster place() {
-        var situation = situation(Policy.PACEMAKER);
-        var inventory = situation.inventory();
-        var resolved = Constraints.resolve(inventory, situation);
-        var scores = Preferences.gather(inventory, situation, resolved, Holds.NONE);
-        return new PlacedCluster(
-                inventory,
-                situation,
-                resolved,
-                Assigner.assign(inventory, situation, resolved, scores));
     }
 }

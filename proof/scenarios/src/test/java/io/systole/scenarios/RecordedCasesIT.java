@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 ///
 /// `passing/NAME.txt` lists the cases of `../shared/NAME` that we answer alike. Listed cases must keep passing;
 /// `-Drewrite=true` adds those that pass now. Without the recordings the test is skipped.
-class RecordedCasesTest {
+class RecordedCasesIT {
     private static final Instant PRESENT = Instant.parse("2026-07-01T12:00:00Z");
 
     @ParameterizedTest

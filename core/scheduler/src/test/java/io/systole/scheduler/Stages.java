@@ -1,0 +1,38 @@
+package io.systole.scheduler;
+
+import static io.systole.clusters.SmallCluster.NOW;
+
+import io.systole.clusters.SmallCluster;
+import io.systole.model.Policy;
+import io.systole.scheduler.assignment.Assigner;
+import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.preference.Preferences;
+import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.status.InterpretedStatus;
+
+/// Runs the scheduler on a [SmallCluster], up to one of its stages.
+public final class Stages {
+    private Stages() {}
+
+    public static Situation situation(SmallCluster cluster, Policy policy) {
+        return InterpretedStatus.read(Inventory.expand(cluster.cib(), NOW, policy));
+    }
+
+    public static Schedule schedule(SmallCluster cluster, Policy policy) {
+        return Scheduler.schedule(cluster.cib(), NOW, policy);
+    }
+
+    public static PlacedCluster place(SmallCluster cluster) {
+        var situation = situation(cluster, Policy.PACEMAKER);
+        var inventory = situation.inventory();
+        var resolved = Constraints.resolve(inventory, situation);
+        var scores = Preferences.gather(inventory, situation, resolved, Holds.NONE);
+        return new PlacedCluster(
+                inventory,
+                situation,
+                resolved,
+                Assigner.assign(inventory, situation, resolved, scores));
+    }
+}
