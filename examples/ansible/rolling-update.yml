@@ -1,9 +1,18 @@
 # Updates and reboots the hosts of a cluster, one at a time, while their VMs keep running elsewhere.
 #
-#   ansible-playbook -i kvm1,kvm2,kvm3 rolling-update.yml
-#   ansible-playbook -i kvm1,kvm2,kvm3 rolling-update.yml -e '{"update_command": "dnf -y upgrade"}'
+#   ansible-playbook -u root -i kvm1,kvm2,kvm3 rolling-update.yml
+#   ansible-playbook -u root -i kvm1,kvm2,kvm3 rolling-update.yml -e '{"update_command": "dnf -y upgrade"}'
 #
-# The first failure ends the whole run. If that host was drained, it stays drained. See docs/reference/maintenance.md.
+# Run it from a machine outside the cluster. The first failure ends the whole run. If that host was drained, it stays drained: repair the
+# cause, and continue with --limit for that host and the remaining ones.
+#
+#   update_command         the shell command that updates the empty host (default: apt-get update and dist-upgrade)
+#   cluster_hosts          the inventory's group of the cluster (default: all)
+#   node_name              the host's name in the cluster (default: that in the inventory)
+#   accept_interruptions   true accepts the restart of what can't migrate, such as an IP address
+#   step_timeout           for each systole command (default: 30m)
+#   reboot_seconds         how long a host may take to come back (default: 1800)
+#   update_reason          shown by `systole status` and `systole history`
 - name: Rolling update
   hosts: "{{ cluster_hosts | default('all') }}"
   serial: 1

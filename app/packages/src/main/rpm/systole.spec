@@ -38,8 +38,7 @@ cp -a '%{systole_files}/.' '%{buildroot}'
 /usr/lib/systemd/system/*
 /usr/share/bash-completion/completions/systole
 %doc /usr/share/doc/systole
-%doc /usr/share/man/man1/*
-%doc /usr/share/man/man8/*
+%doc /usr/share/man/man?/*
 
 %post
 if [ ! -e /etc/pam.d/systole ]; then

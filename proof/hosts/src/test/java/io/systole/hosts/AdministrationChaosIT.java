@@ -15,6 +15,9 @@ import org.junit.jupiter.api.Test;
 
 /// Random snapshots, commits, pivots, edits and reboots, mixed with host failures. A build plays one round; `-Dminutes=60`
 /// plays as long as you like.
+///
+/// It fails if a write, a TPM or a UEFI variable is lost, or a VM stays down. `AdministrationChaos` excuses only a host's loss just
+/// after a change of a disk. The round of a normal build waits for Systole, and excuses nothing.
 @RealHosts({GUESTS, LIBVIRT, GUEST_STATE, SYSTEMD})
 class AdministrationChaosIT {
     /// Its round has a snapshot, a commit, both kinds of copy, edits, a restart and an emptied directory.

@@ -14,6 +14,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// Random failures, several at a time. A build plays one round; `-Dminutes=60` plays as long as you like.
+///
+/// It fails if a guest is interrupted without need, if storage stops under a guest, or if the plan check has to leave out a step. It
+/// also takes Systole at its word: it shuts down a host that "may be shut down", cuts the power of one after "Protected", and compares status,
+/// news and history with the guests' ticks and the agents' log.
 @RealHosts({GUESTS, SYSTEMD, CURL})
 @Order(RealHosts.LONGEST)
 class ChaosIT {

@@ -16,9 +16,11 @@ import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.machine.Hosts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -103,15 +105,49 @@ class InstalledPackageIT {
     }
 
     @Test
+    void theManPagesHaveEachSettingAndOption() throws IOException {
+        host.receive(Packages.systole(), "/tmp/pages.deb");
+        // A small installation of Debian leaves man pages out.
+        host.run("dpkg --extract /tmp/pages.deb /tmp/pages");
+        assertDescribes(
+                "man5/systoled.toml.5",
+                "app/packages/src/main/systole/systoled.toml",
+                "(?m)^#([\\w-]+) =");
+        assertDescribes(
+                "man7/systole-options.7", "docs/reference/options.md", "(?m)^\\| `([\\w-]+)`");
+    }
+
+    private void assertDescribes(String page, String source, String pattern) throws IOException {
+        String text =
+                host.run("zcat /tmp/pages/usr/share/man/%s.gz".formatted(page))
+                        .replace("\\-", "-")
+                        .replace("\\fB", ".B ");
+        var names =
+                Pattern.compile(pattern)
+                        .matcher(Files.readString(HOME.resolve(source)))
+                        .results()
+                        .toList();
+        assertTrue(names.size() > 3, source);
+        names.forEach(it -> assertTrue(text.contains(".TP\n.B " + it.group(1)), it.group(1)));
+    }
+
+    @Test
     @Needs({GIT, RPM})
     void aLaterCommitHasAHigherVersion() {
-        host.receive(HOME.resolve("app/packages/version"), "/tmp/version");
-        host.run("git init /tmp");
-        String before = "0.1.0~SNAPSHOT";
+        host.run("git init /tmp/clone; mkdir /tmp/clone/bin");
+        host.receive(HOME.resolve("bin/version"), "/tmp/clone/bin/version");
+        host.run("git -C /tmp/clone add .");
+        String before = "0.1.0~SNAPSHOT+1034.gd72b7cfa";
         for (int commit = 1; commit <= 11; commit++) {
+            // The first ten have the same time. The last is built in a shallow clone.
             host.run(
-                    "git -C /tmp -c user.name=test -c user.email=test commit --allow-empty -m next");
-            String version = host.run("/tmp/version 0.1.0-SNAPSHOT");
+                    "cd /tmp/clone; GIT_COMMITTER_DATE='%d-01-01 12:00' git -c user.name=test -c user.email=test commit --allow-empty -m next"
+                            .formatted(commit < 11 ? 2026 : 2027));
+            String version =
+                    host.run(
+                            commit < 11
+                                    ? "/tmp/clone/bin/version 0.9.0"
+                                    : "git clone -q --depth 1 file:///tmp/clone /tmp/shallow; /tmp/shallow/bin/version 0.9.0");
             host.run("dpkg --compare-versions %s lt %s".formatted(before, version));
             assertEquals(
                     "-1",

@@ -73,6 +73,7 @@ class PackageIT {
             String history = dc.run("systole history");
             assertTrue(history.startsWith("Nothing was moved"), history);
 
+            allPartsNameOneVersion(dc, api);
             answersNeedNoJava(dc);
             aReportIsReadAndHasNoSecret(cluster, dc);
             restartOnAllHostsAtOnce(cluster);
@@ -93,6 +94,22 @@ class PackageIT {
             upgradeAndRemove(cluster, systole);
             assertUndisturbed(cluster, watch, earlier);
         }
+    }
+
+    private static void allPartsNameOneVersion(Host host, Api api) {
+        String version = host.run("dpkg-query --show --showformat '${Version}' systole");
+        for (String text :
+                List.of(
+                        host.run("systole --version"),
+                        host.run("systole scheduler status"),
+                        api.get("/v1/session"),
+                        api.get("/metrics"))) assertTrue(text.contains(version), text);
+        until(
+                "systoled publishes its version",
+                () ->
+                        host.attempt("attrd_updater --query --name systole-version")
+                                .output()
+                                .contains(version));
     }
 
     /// With an unknown option Java can't start, so the launcher must have answered. With the property Java does not ask the daemon.

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.systole.http.json.Json;
 import io.systole.http.json.JsonReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The pages on the API and the metrics tell what is served.
 class ApiManualTest {
@@ -60,6 +64,58 @@ class ApiManualTest {
     void promtoolAcceptsTheRulesAndTheMetrics() throws Exception {
         promtool("", "promtool", "check", "rules", DOCS.resolve("alerts.yml").toString());
         promtool(PromisedApiTest.served("/metrics"), "promtool", "check", "metrics");
+    }
+
+    /// Prometheus evaluates the queries, on the metrics that a server has just given.
+    @Test
+    void eachQueryOfTheDashboardHasAResult(@TempDir Path directory) throws Exception {
+        String served = PromisedApiTest.served("/metrics");
+        var series =
+                served.lines()
+                        .filter(it -> !it.startsWith("#"))
+                        .map(it -> it.split(" ", 2))
+                        .map(it ->
+                                Map.of(
+                                        "series",
+                                        it[0].contains("{")
+                                                ? it[0].replace("{", "{cluster=\"office\",")
+                                                : it[0] + "{cluster=\"office\"}",
+                                        "values",
+                                        it[1] + "+0x10"))
+                        .toList();
+        var queries = new ArrayList<Map<String, Object>>();
+        for (String quoted : found("\"expr\": (\".*?[^\\\\]\")", page("grafana-dashboard.json"))) {
+            String query = JsonReader.read(quoted).toString().replace("$cluster", "office");
+            queries.add(
+                    Map.of(
+                            "expr",
+                            "count(%s) > bool 0".formatted(query),
+                            "eval_time",
+                            "10m",
+                            "exp_samples",
+                            List.of(Map.of("labels", "{}", "value", 1))));
+            for (String states : found("state=~\"([^\"]+)", query))
+                for (String state : states.split("\\|"))
+                    assertTrue(served.contains("state=\"%s\"".formatted(state)), query);
+        }
+        var dashboard = (Map<?, ?>) JsonReader.read(page("grafana-dashboard.json"));
+        assertEquals(
+                ((List<?>) Objects.requireNonNull(dashboard.get("panels"))).size(), queries.size());
+        Path file =
+                Files.writeString(
+                        directory.resolve("test.yml"),
+                        Json.write(
+                                Map.of(
+                                        "tests",
+                                        List.of(
+                                                Map.of(
+                                                        "interval",
+                                                        "1m",
+                                                        "input_series",
+                                                        series,
+                                                        "promql_expr_test",
+                                                        queries)))));
+        promtool("", "promtool", "test", "rules", file.toString());
     }
 
     private static void promtool(String input, String... command) throws Exception {

@@ -27,6 +27,7 @@ public enum Software {
     SYSTEMD("systemctl systemd-socket-activate", "systemd"),
     NUT("upsmon upsd", "nut-client nut-server"),
     CURL("curl", "curl"),
+    ANSIBLE("ansible-playbook /usr/lib/python3/dist-packages/apt", "ansible-core python3-apt"),
     GIT("git", "git"),
     BACKUPS("virtnbdbackup virtnbdrestore mke2fs debugfs e2fsck", "virtnbdbackup e2fsprogs"),
     DPKG("dpkg", "dpkg"),

@@ -15,6 +15,13 @@ import java.util.TreeSet;
 /// A libvirt guest that counts on its disk: what backup tools do to it, and what it has lost.
 ///
 /// All that is known of it comes from its serial port, its QEMU, its swtpm and libvirt.
+///
+/// | the guest's name | what it has | what must hold after each boot |
+/// |---|---|---|
+/// | `writer…` | a counter on its disk, written, flushed and then printed | no number is printed twice |
+/// | with `-tpm` | an emulated TPM | the state of its running swtpm has the same endorsement key |
+/// | with `-files` | a linked clone and a second disk, both with ext2; it counts in `/counter` | each backup restores both file systems |
+/// | with `-uefi` | UEFI variables, in which each boot leaves a mark. Its firmware is still the BIOS | the file that its QEMU has open has all earlier marks |
 public final class WritingGuest {
     private final Cluster cluster;
     private final String name;
