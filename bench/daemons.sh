@@ -7,7 +7,7 @@
 #   --questions   keeps the questions in this folder, and uses those that are there: large ones take minutes to write
 #   --former      also asks the daemon of an earlier build, under continuity: its app/schedulerd/target/quick/scheduler
 #
-# docs/development/performance.md explains the questions and the columns. Each daemon runs in a network and a mount namespace of its own, so
+# docs/development/evidence.md explains the questions and the columns. Each daemon runs in a network and a mount namespace of its own, so
 # a cluster of this host is left alone. Needs root, util-linux, and Pacemaker before 3.0.1 (Debian 12: pacemaker).
 set -euo pipefail
 export LC_ALL=C.UTF-8

@@ -21,7 +21,7 @@ class BehaviorTableTest {
     private static final Path HOME = Path.of(System.getProperty("systole.home"));
     private static final Path SOURCES =
             HOME.resolve("core/scheduler/src/main/java/io/systole/scheduler");
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([A-Z_]+)` \\|.*\\|(.*)\\|$");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([A-Z_]+)` \\|(.*)\\|$");
     private static final Pattern USE = Pattern.compile("\\bBehavior\\.([A-Z_]+)");
     private static final Pattern UNNAMED = Pattern.compile("case CONTINUITY|[!=]= Policy\\.");
 

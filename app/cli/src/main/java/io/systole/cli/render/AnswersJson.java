@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /// Converts the answers to `--why` and `--why-not`, and the scores of nodes, for the JSON output of `systole simulate`.
 ///
-/// The names of the members are part of the schema in `docs/reference/simulate-json.md`, and so may differ from the names
+/// The names of the members are part of the schema in `docs/reference/simulate.schema.json`, and so may differ from the names
 /// in the code. An *obstacle* is a [Reason], a *remedy* is a [Fix], and a *weight* is one contribution to a score.
 final class AnswersJson {
     private AnswersJson() {}

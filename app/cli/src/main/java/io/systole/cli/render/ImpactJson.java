@@ -13,7 +13,7 @@ import java.util.Map;
 /// Converts the impact of a plan on running resources (live migrations, outages, holds) for the JSON output of
 /// `systole simulate`.
 ///
-/// The names of the members are fixed by `docs/reference/simulate-json.md`. `stays` lists the held resources, and `doubts`
+/// The names of the members are fixed by `docs/reference/simulate.schema.json`. `stays` lists the held resources, and `doubts`
 /// the VMs in doubt, in the same form.
 final class ImpactJson {
     private ImpactJson() {}

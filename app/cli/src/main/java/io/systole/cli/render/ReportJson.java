@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /// Converts the report of `systole simulate` to maps and records for JSON and YAML output.
 ///
-/// `docs/reference/simulate-json.md` describes every member, and a test keeps the two consistent.
+/// `docs/reference/simulate.schema.json` describes every member, and a test keeps the two consistent.
 public final class ReportJson {
     /// The schema's name. Under this name members may be added, but none is removed or changes its meaning.
     public static final String SCHEMA = "systole.simulate/1";

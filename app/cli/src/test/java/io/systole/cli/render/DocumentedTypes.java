@@ -1,96 +1,87 @@
 package io.systole.cli.render;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import io.systole.http.json.JsonReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// The tables of `docs/reference/simulate-json.md`, by which a real output can be judged.
-final class DocumentedTypes {
-    private static final Pattern MEMBER =
-            Pattern.compile("\\| `([a-z-]+)`( \\?)? \\| ([a-z ,-]+) \\|.*");
-    private static final String LIST = "list of ";
-    private static final String MAP = "map of ";
+/// Checks an output against `docs/reference/simulate.schema.json`. Unlike other validators, it objects to undocumented members.
+record DocumentedTypes(Map<?, ?> types) {
+    static DocumentedTypes read() throws IOException {
+        String text =
+                Files.readString(
+                        Path.of(
+                                System.getProperty("systole.home"),
+                                "docs/reference/simulate.schema.json"));
+        return new DocumentedTypes(
+                part((Map<?, ?>) assertDoesNotThrow(() -> JsonReader.read(text)), "$defs"));
+    }
 
-    private record Member(String type, boolean optional) {}
-
-    private final Map<String, Map<String, Member>> types = new LinkedHashMap<>();
-
-    static DocumentedTypes read(String document) {
-        var read = new DocumentedTypes();
-        Map<String, Member> current = new LinkedHashMap<>();
-        boolean inTable = false;
-        for (String line : document.lines().toList()) {
-            if (line.startsWith("## ")) {
-                current = new LinkedHashMap<>();
-                read.types.put(line.substring(3), current);
-            }
-            if (line.equals("| member | type | meaning |")) inTable = true;
-            else if (line.isEmpty()) inTable = false;
-            var row = MEMBER.matcher(line);
-            if (inTable && row.matches())
-                current.put(row.group(1), new Member(row.group(3), row.group(2) != null));
-        }
-        return read;
+    /// Returns the names of a type's members, and the values of its `kind`.
+    List<String> words(String type) {
+        Map<?, ?> members = part(part(types, type), "properties");
+        return Stream.concat(
+                        members.keySet().stream(),
+                        list(part(members, "kind"), "anyOf").stream()
+                                .map(it -> ((Map<?, ?>) it).get("const")))
+                .map(String::valueOf)
+                .toList();
     }
 
     /// What is wrong with a value; nothing, if it is as described.
     List<String> complaints(Object value, String type) {
+        return check(value, part(types, type), type);
+    }
+
+    private List<String> check(Object value, Map<?, ?> schema, String path) {
+        if (schema.get("$ref") instanceof String name)
+            return check(value, part(types, name.replace("#/$defs/", "")), path);
+        Object type = schema.get("type");
+        if (value instanceof Map<?, ?> map && "object".equals(type))
+            return checkObject(map, schema, path);
+        if (value instanceof List<?> list && "array".equals(type))
+            return list.stream()
+                    .flatMap(it -> check(it, part(schema, "items"), path + "[]").stream())
+                    .toList();
+        boolean isRight =
+                switch (String.valueOf(type)) {
+                    case "string" -> value instanceof String;
+                    case "integer" -> value instanceof Integer || value instanceof Long;
+                    case "boolean" -> value instanceof Boolean;
+                    default ->
+                            list(schema, "anyOf").stream()
+                                    .anyMatch(it -> check(value, (Map<?, ?>) it, path).isEmpty());
+                };
+        return isRight ? List.of() : List.of(path + " is not documented with this type");
+    }
+
+    private List<String> checkObject(Map<?, ?> object, Map<?, ?> schema, String path) {
         var found = new ArrayList<String>();
-        judge(value, type, type, found);
+        Map<?, ?> members = part(schema, "properties");
+        object.forEach((name, value) ->
+                found.addAll(
+                        check(
+                                value,
+                                members.isEmpty()
+                                        ? part(schema, "additionalProperties")
+                                        : part(members, name),
+                                path + "." + name)));
+        for (Object name : list(schema, "required"))
+            if (!object.containsKey(name)) found.add(path + "." + name + " is missing");
         return found;
     }
 
-    private void judge(Object value, String type, String path, List<String> found) {
-        int or = type.indexOf(", or ");
-        if (or >= 0) {
-            judge(
-                    value,
-                    value instanceof List ? type.substring(0, or) : type.substring(or + 5),
-                    path,
-                    found);
-        } else if (type.startsWith(LIST)) {
-            if (value instanceof List<?> list)
-                list.forEach(
-                        item -> judge(item, type.substring(LIST.length()), path + "[]", found));
-            else found.add(path + " is no list");
-        } else if (type.startsWith(MAP)) {
-            if (value instanceof Map<?, ?> map)
-                map.values()
-                        .forEach(item ->
-                                judge(item, type.substring(MAP.length()), path + "{}", found));
-            else found.add(path + " is no map");
-        } else if (types.containsKey(type)) {
-            judgeObject(value, type, path, found);
-        } else {
-            boolean right =
-                    switch (type) {
-                        case "text" -> value instanceof String;
-                        case "number" -> value instanceof Integer || value instanceof Long;
-                        case "truth" -> value instanceof Boolean;
-                        default ->
-                                throw new AssertionError(
-                                        "the document speaks of an unknown type '" + type + "'");
-                    };
-            if (!right) found.add(path + " is no " + type);
-        }
+    private static Map<?, ?> part(Map<?, ?> schema, Object name) {
+        return schema.get(name) instanceof Map<?, ?> it ? it : Map.of();
     }
 
-    private void judgeObject(Object value, String type, String path, List<String> found) {
-        if (!(value instanceof Map<?, ?> map)) {
-            found.add(path + " is no " + type);
-            return;
-        }
-        var members = types.getOrDefault(type, Map.of());
-        map.forEach((name, content) -> {
-            var member = members.get(String.valueOf(name));
-            if (member == null) found.add(path + "." + name + " is not documented");
-            else judge(content, member.type(), path + "." + name, found);
-        });
-        members.forEach((name, member) -> {
-            if (!member.optional() && !map.containsKey(name))
-                found.add(path + "." + name + " is missing");
-        });
+    private static List<?> list(Map<?, ?> schema, String name) {
+        return schema.get(name) instanceof List<?> it ? it : List.of();
     }
 }

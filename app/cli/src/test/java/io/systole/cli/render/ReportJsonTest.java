@@ -112,7 +112,7 @@ class ReportJsonTest {
     }
 
     private static void assertAsDocumented(SimulationReport story) throws IOException {
-        var types = DocumentedTypes.read(document());
+        var types = DocumentedTypes.read();
         assertEquals(
                 List.of(),
                 types.complaints(
@@ -217,17 +217,17 @@ class ReportJsonTest {
     /// Names of record components are part of the output.
     @Test
     void everyObstacleIsDocumentedWithItsMembers() throws IOException {
-        String chapter = document().split("## obstacle\n")[1].split("\n## ")[0];
+        List<String> words = DocumentedTypes.read().words("obstacle");
 
         for (Class<?> obstacle : Reason.class.getPermittedSubclasses()) {
-            assertDocumented(chapter, obstacle.getSimpleName());
+            assertDocumented(words, obstacle.getSimpleName());
             for (var member : obstacle.getRecordComponents())
-                assertDocumented(chapter, member.getName());
+                assertDocumented(words, member.getName());
         }
     }
 
-    private static void assertDocumented(String chapter, String name) {
+    private static void assertDocumented(List<String> words, String name) {
         String written = AnswersJson.dashed(name);
-        assertTrue(chapter.contains("| `" + written + "` "), () -> written + " is not documented");
+        assertTrue(words.contains(written), () -> written + " is not documented");
     }
 }

@@ -9,7 +9,26 @@ import java.util.List;
 import java.util.Optional;
 
 /// The state of a resource's latest live migration. `MigrationStates` derives it from the histories, and the planner and the
-/// module `control` read it. `docs/reference/migrations.md` has the state diagram.
+/// module `control` read it.
+///
+/// ```
+///                    migrate_to                  migrate_from              stop on
+///    ┌──────┐  plan  ┌─────────┐  ok  ┌──────────────────┐  ok  ┌─────────┐ the source
+///    │ none ├───────►│ copying ├─────►│ awaiting arrival ├─────►│ arrived ├──────► none
+///    └──┬───┘        └────┬────┘      └───┬──────────┬───┘      └─────────┘
+///     ▲ │                 │ fails,        │ fails    │ the agent     ▲
+///     │ │ too many        │ or is cut off │          │ can't look    │
+///     │ ▼ failures        ▼               ▼          ▼               │
+///  ┌──┴───────┐      ┌───────────────────────┐  ┌────────┐           │
+///  │ given up │      │       uncertain       │  │ unseen │           │
+///  └──────────┘      │ both hosts are probed │  └───┬────┘           │
+///                    └──┬──────┬──────────┬──┘      └► clean-up      │
+///         on the source │      │ ▲        └──── on the target ───────┘
+///          (or nowhere) ▼      ▼ │ on both, after a timeout
+///                     none   ┌───┴───────────┐
+///                            │ still copying │
+///                            └───────────────┘
+/// ```
 ///
 /// Failed targets and leftovers are not states, because they can occur in any state. [MigrationStatus] has them.
 public sealed interface MigrationState {

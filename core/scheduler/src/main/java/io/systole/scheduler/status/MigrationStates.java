@@ -40,7 +40,7 @@ import java.util.Optional;
 /// | `migrate_from` is pending | `ArrivingUnprobed` |
 ///
 /// [ProbedMigrations] supplies the evidence, as a *conclusion* about where the resource runs and what is still unknown.
-/// `docs/reference/migrations.md` has the state diagram.
+/// [MigrationState] has the state diagram.
 final class MigrationStates {
     static final MigrationStatus NO_MIGRATION =
             new MigrationStatus(

@@ -32,10 +32,15 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// Of clusters that a real Pacemaker leaves alone, the exchange refuses exactly those that Systole would disturb.
+/// Checks that an exchange of the scheduler is refused exactly where Systole would disturb a cluster that Pacemaker leaves alone.
+/// It needs a directory that is not part of the repository: `xml/NAME.xml` are CIBs with an `execution-date` for which `crm_simulate` plans nothing,
+/// and `pacemaker/exp/NAME.exp` and `continuity/exp/NAME.exp` are the graphs that `systole conformance --out` writes for them under each policy.
 ///
-/// `systole.at.rest` names a directory with their documents in `xml`, and with what `systole conformance --out POLICY` has made of them.
-/// `systole.at.rest.programs` names the directory with `crm_simulate` and `pacemakerd` of that Pacemaker.
+/// ```
+/// mvn -Dquick -pl edge/pacemaker -am test -Dtest=ClustersAtRestTest -Dsystole.at.rest=DIRECTORY
+/// ```
+///
+/// For another Pacemaker than the installed one, `-Dsystole.at.rest.programs=DIRECTORY` names its `crm_simulate` and `pacemakerd`.
 @EnabledIfSystemProperty(
         named = "systole.at.rest",
         matches = ".+",
