@@ -86,6 +86,6 @@ class MemoryBenchmark {
         if (minute % 5 != 1) return;
         cluster.move("vm1", next);
         cluster.add(ConfigurationPart.dummy("service" + (minute / 5 + 1)));
-        cluster.remove(ConfigurationPart.dummy("service" + minute / 5));
+        next.run("crm_resource --delete --resource-type primitive --resource service" + minute / 5);
     }
 }
