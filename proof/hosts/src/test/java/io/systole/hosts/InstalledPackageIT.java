@@ -3,6 +3,7 @@ package io.systole.hosts;
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.Software.DPKG;
 import static io.systole.hosts.cluster.Software.GIT;
+import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static io.systole.hosts.cluster.Software.PROCESSOR_EMULATOR;
 import static io.systole.hosts.cluster.Software.RPM;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
@@ -129,6 +131,24 @@ class InstalledPackageIT {
                         .toList();
         assertTrue(names.size() > 3, source);
         names.forEach(it -> assertTrue(text.contains(".TP\n.B " + it.group(1)), it.group(1)));
+    }
+
+    @Test
+    @Needs(LIBVIRT)
+    void withTheHelpersCapabilitiesVirshCanRunSsh() throws IOException {
+        String capabilities =
+                Files.readString(
+                                HOME.resolve(
+                                        "app/packages/src/main/systole/systole-helper.service"))
+                        .replaceFirst("(?s).*\nCapabilityBoundingSet=([^\n]*).*", "$1")
+                        .replaceAll(" ?CAP_", ",+")
+                        .toLowerCase(Locale.ROOT);
+        host.write("/tmp/ssh", "#!/bin/sh\ntouch /tmp/ssh-has-run\n");
+        var virsh =
+                host.attempt(
+                        "chmod +x /tmp/ssh; setpriv --bounding-set -all%s virsh --readonly --connect 'qemu+ssh://other/system?command=/tmp/ssh' hostname"
+                                .formatted(capabilities));
+        assertTrue(host.attempt("test -e /tmp/ssh-has-run").succeeded(), virsh.output());
     }
 
     @Test

@@ -36,6 +36,8 @@ record ConnectionTester(Programs programs, LocalVm vm) {
             Programs.Result result = programs.run(TIMEOUT, command);
             if (result.exitCode() == 0) return "reachable " + target;
             String text = (result.output() + "\n" + result.errors()).strip();
+            if (text.isEmpty())
+                text = "%s has ended with code %d".formatted(command.getFirst(), result.exitCode());
             return "unreachable %s %s"
                     .formatted(target, text.substring(text.lastIndexOf('\n') + 1));
         } catch (ToolException failure) {
