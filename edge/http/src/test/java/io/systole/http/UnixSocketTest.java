@@ -83,7 +83,9 @@ class UnixSocketTest {
                             Channels.newInputStream(channel).readAllBytes(),
                             StandardCharsets.UTF_8);
             assertTrue(
-                    answer.contains("{\"user\":\"%s\",\"mayChange\":true}".formatted(USER)),
+                    answer.contains(
+                            "{\"user\":\"%s\",\"mayChange\":true,\"version\":\"0.9.0\"}"
+                                    .formatted(USER)),
                     answer);
         }
     }

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
@@ -60,6 +61,8 @@ class PowerFailureIT {
 
     private static final SystemdHosts SYSTEMD_HOSTS = new SystemdHosts();
     private static final Map<String, WriteJudge> WRITES = new TreeMap<>();
+
+    @SuppressWarnings("NullAway.Init") // the first test starts it
     private static Cluster cluster;
 
     @BeforeEach
@@ -158,7 +161,7 @@ class PowerFailureIT {
         cluster.untilIdle();
         assertInTurn(watch, "start", DB, APP);
         HOMES.forEach((guest, host) -> {
-            assertEquals(host, WRITES.get(guest).host(), guest);
+            assertEquals(host, Objects.requireNonNull(WRITES.get(guest)).host(), guest);
             assertEquals(1, watch.operations("start", guest).size(), guest);
             assertEquals(List.of(), WRITES.get(guest).takeLosses());
         });

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -164,8 +165,7 @@ class UnequalHostsIT {
                         domains.systole("drain xen1 --plan");
                         return guests.stream()
                                 .allMatch(it ->
-                                        isRefused
-                                                .get(it)
+                                        Objects.requireNonNull(isRefused.get(it))
                                                 .equals(
                                                         host.attempt(
                                                                         "crm_resource --meta -r %s -g systole-incompatible-hosts"

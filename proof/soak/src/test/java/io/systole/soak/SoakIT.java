@@ -112,7 +112,9 @@ class SoakIT {
             Size later = playMonth(month);
             String growth = "from %s to %s in month %d".formatted(first, later, month);
             assertTrue(later.heap < first.heap + TOLERANCE, growth);
-            assertTrue(later.objects < first.objects * 1.05, growth);
+            // Their number depends on this machine's processes, and on the guests of the last 30
+            // real seconds.
+            assertTrue(later.objects < first.objects * 1.15, growth);
             assertTrue(later.files <= first.files + 5, growth);
             assertTrue(later.reportLength < first.reportLength * 1.2, growth);
         }

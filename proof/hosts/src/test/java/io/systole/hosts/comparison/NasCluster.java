@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// Three hosts whose `Filesystem` clone has a mount that can hang, as NFS does while its server reboots. Two guests write to it:
 /// a database on xen1, and its application on xen2.
@@ -65,7 +66,7 @@ public final class NasCluster implements AutoCloseable {
     }
 
     public WriteJudge guest(String name) {
-        return guests.get(name);
+        return Objects.requireNonNull(guests.get(name));
     }
 
     public void hang(Host host) {

@@ -12,10 +12,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Plays each [Script] in `src/test/resources/scripts` and `known-failures` before the judges of the random walk.
+@Execution(ExecutionMode.CONCURRENT)
 class ScriptsTest {
     private static final Path SCRIPTS =
             Path.of(System.getProperty("systole.home", "../.."))
