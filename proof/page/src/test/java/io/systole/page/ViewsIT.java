@@ -1,8 +1,10 @@
 package io.systole.page;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Page;
+import io.systole.pacemaker.tools.SystoleVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -48,6 +50,14 @@ class ViewsIT extends BrowserFixture {
         page.evaluate("view => { location.hash = view }", view);
         // Until all answers are there.
         page.waitForTimeout(700);
+    }
+
+    @Test
+    void theDoctorNamesTheVersionOfTheBuild() {
+        var page = open(cluster);
+        show(page, "doctor");
+        String heading = text(page, "This is Systole").textContent();
+        assertTrue(heading.contains(SystoleVersion.read()), heading);
     }
 
     @Test
