@@ -3,4 +3,3 @@
 package io.systole.clusters;
 
 import org.jspecify.annotations.NullMarked;
-

@@ -3,4 +3,3 @@
 package io.systole.hosts.benchmark;
 
 import org.jspecify.annotations.NullMarked;
-
