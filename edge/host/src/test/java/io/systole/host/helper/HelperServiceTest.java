@@ -382,7 +382,7 @@ class HelperServiceTest {
                 List.of(
                         "ok",
                         "unreachable kvm3 error: refused",
-                        "untested kvm1 `\\w+` did not end (within 3 s|in time; this host is overloaded)"),
+                        "untested kvm1 `\\w+` did not end (within 30 s|in time; this host is overloaded)"),
                 ask("connect web kvm1 kvm3").stream().sorted().toList());
     }
 
