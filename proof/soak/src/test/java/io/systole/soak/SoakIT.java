@@ -118,12 +118,16 @@ class SoakIT {
             assertTrue(later.files <= first.files + 5, growth);
             assertTrue(later.reportLength < first.reportLength * 1.2, growth);
         }
+        // One VM is killed each day, and the two that stay are found dead after each midnight.
+        int days = MONTHS * 31;
+        String metrics = clients.get("/metrics");
         assertTrue(
-                clients.get("/metrics")
-                        .contains(
-                                "systole_vm_outages_total{cause=\"crashed\"} %d\n"
-                                        .formatted(MONTHS * 31)),
-                "each day's crash is counted");
+                metrics.contains(
+                        "outages_total{cause=\"crashed\"} %d\n".formatted(days + 2 * (days - 1))),
+                metrics);
+        assertTrue(
+                metrics.contains("migrations_total{result=\"failed\"} %d\n".formatted(days)),
+                metrics);
     }
 
     private Size playMonth(int month) throws Exception {
