@@ -93,7 +93,7 @@ class AdvisedCommandsTest {
                         .document()
                         .replaceFirst(
                                 "validate-with=\\S+ crm_feature_set=\\S+",
-                                "validate-with='pacemaker-3.9' crm_feature_set='3.14.0' admin_epoch='0' epoch='1' num_updates='0'"));
+                                "validate-with='pacemaker-3.9' crm_feature_set='3.14.0'"));
         String command = line.replaceFirst("^pcs ", "pcs -f cib.xml ");
         if (change instanceof Change.CleanUp) {
             assumeFalse(line.startsWith("crm_resource"), NEEDS_CLUSTER);

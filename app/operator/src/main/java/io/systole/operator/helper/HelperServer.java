@@ -31,6 +31,9 @@ final class HelperServer {
     /// In bytes: enough for the names and versions of many thousand VMs.
     private static final int MAX_REQUEST = 4 << 20;
 
+    /// By itself the serial collector lets old garbage pile up for hours.
+    private static final Duration COLLECTION_INTERVAL = Duration.ofMinutes(5);
+
     private final ServerSocketChannel socket;
     private final HelperService service;
     private final ExecutorService threads =
@@ -44,9 +47,14 @@ final class HelperServer {
     void run() throws IOException {
         try (var selector = Selector.open()) {
             socket.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
+            long collectedAt = System.nanoTime();
             while (selector.select(_ -> {}, IDLE.toMillis()) > 0) {
                 SocketChannel connection = socket.accept();
                 if (connection != null) threads.execute(() -> answer(connection));
+                if (System.nanoTime() - collectedAt > COLLECTION_INTERVAL.toNanos()) {
+                    System.gc();
+                    collectedAt = System.nanoTime();
+                }
             }
         }
     }
