@@ -115,13 +115,15 @@ public final class QueryExecutor implements AutoCloseable {
     private <T> CompletableFuture<T> submit(Supplier<T> work) {
         if (!VIEWER.isBound()) return submit(work, threads);
         String viewer = VIEWER.get();
-        CompletableFuture<T> answer =
-                queriesByViewer.merge(viewer, 1, Integer::sum) > VIEWERS_SHARE
-                        ? CompletableFuture.failedFuture(busy())
-                        : submit(work, viewersThread);
-        return answer.whenComplete((_, _) ->
-                queriesByViewer.computeIfPresent(
-                        viewer, (_, count) -> count > 1 ? count - 1 : null));
+        if (queriesByViewer.merge(viewer, 1, Integer::sum) > VIEWERS_SHARE) {
+            release(viewer);
+            throw busy();
+        }
+        return submit(work, viewersThread).whenComplete((_, _) -> release(viewer));
+    }
+
+    private void release(String viewer) {
+        queriesByViewer.computeIfPresent(viewer, (_, count) -> count > 1 ? count - 1 : null);
     }
 
     private static <T> CompletableFuture<T> submit(Supplier<T> work, Executor threads) {

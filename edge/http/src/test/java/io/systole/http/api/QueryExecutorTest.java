@@ -1,7 +1,10 @@
 package io.systole.http.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.systole.cib.document.Element;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +48,35 @@ class QueryExecutorTest {
             assertEquals("done", operators);
             assertEquals(16, answered.get());
             assertEquals("done", ask(executor, otto, () -> "done"));
+        }
+    }
+
+    private record Answer(String text) {}
+
+    @Test
+    void refusedQueriesDoNotEvictAnOperatorsAnswer() throws InterruptedException {
+        var otto = new User("otto", false);
+        var slow = new CompletableFuture<String>();
+        Element cib = Element.of("cib");
+        try (var executor = new QueryExecutor()) {
+            var first = executor.cached(cib, "plan", () -> new Answer("first"));
+            for (int i = 0; i < 16; i++) {
+                Thread thread = Thread.ofPlatform().start(() -> ask(executor, otto, slow::join));
+                while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING)
+                    Thread.sleep(1);
+            }
+            for (int i = 0; i < 200; i++) {
+                String key = "why " + i;
+                assertThrows(
+                        Refusal.class,
+                        () ->
+                                QueryExecutor.onBehalfOf(
+                                        Optional.of(otto),
+                                        () -> executor.cached(cib, key, () -> new Answer(key))));
+            }
+            slow.complete("done");
+
+            assertSame(first, executor.cached(cib, "plan", () -> new Answer("second")));
         }
     }
 }
