@@ -63,23 +63,23 @@ record PublishedAttributes(NodeAttributes attributes) {
     }
 
     /// `check-guest` ends the wait for a service itself, unless it is killed. So that attribute is deleted here once its VM is gone.
-    private static boolean isOurs(String name, Element document) {
+    private static boolean isOurs(String name, PresentNames present) {
         String wait = ServiceWait.attribute("");
         return name.startsWith(PREFIX)
                 || name.startsWith(SchedulerNotice.PREFIX)
-                || (name.startsWith(wait)
-                        && PresentNames.in(document).lacks(name.substring(wait.length())));
+                || (name.startsWith(wait) && present.lacks(name.substring(wait.length())));
     }
 
     private static Map<Place, String> published(Element document) {
         var published = new TreeMap<Place, String>();
+        PresentNames present = PresentNames.in(document);
         document.child("status").stream()
                 .flatMap(status -> status.children("node_state"))
                 .forEach(state ->
                         state.children("transient_attributes")
                                 .flatMap(Element::selfAndDescendants)
                                 .filter(pair -> pair.is("nvpair"))
-                                .filter(pair -> isOurs(pair.attribute("name", ""), document))
+                                .filter(pair -> isOurs(pair.attribute("name", ""), present))
                                 .forEach(pair ->
                                         published.put(
                                                 new Place(
