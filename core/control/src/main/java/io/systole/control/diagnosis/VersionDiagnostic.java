@@ -50,7 +50,7 @@ final class VersionDiagnostic {
                         Finding.advice(
                                 "The scheduler on %s is Systole %s, but its systoled is %s."
                                         .formatted(host, version, installed.get(host)),
-                                "An upgrade leaves the old scheduler running while the cluster is busy. Restart it when the cluster is at rest.",
+                                "An upgrade leaves the old scheduler running if it can't be replaced safely, for example in a busy cluster. Restart it when the cluster is at rest.",
                                 NextStep.Known.RESTART_SCHEDULER.with(host)));
         });
     }
