@@ -13,6 +13,7 @@ public enum Behavior {
     /// The two halves of a migration are matched by their age, also for anonymous clone instances.
     MATCH_MIGRATION_HALVES,
     /// No VM migrates to a host that reports a missing definition, disk or bridge. For a start such a host comes last.
+    /// No VM starts from a definition that is known to be outdated, or without its saved TPM.
     AVOID_UNFIT_HOSTS,
     /// A VM that a hypervisor reports as running is not started elsewhere. No VM migrates to a host with a stray guest of that
     /// VM.
@@ -41,7 +42,7 @@ public enum Behavior {
     RETRY_FAILED_MONITOR,
     /// If the hypervisor reports a guest as absent, its monitor runs at once, and needs no repetition if it agrees.
     CHECK_ABSENT_GUESTS,
-    /// A failure counts even if the history shows it out of order or as pending.
+    /// A failure counts even if the history shows it out of order or as pending, and is cleared only after the stop.
     READ_HIDDEN_FAILURES,
     /// After a parameter has changed, a monitor with the new value can replace the restart (`on-change`).
     KEEP_AFTER_CHANGE,
@@ -67,7 +68,8 @@ public enum Behavior {
     PROBE_BEFORE_PROMOTION,
     /// A host shuts down only after its probes, and after the migrations to that host.
     WAIT_BEFORE_SHUTDOWN,
-    /// A member of an unmanaged group or clone is left alone, because it could not start again.
+    /// A member of an unmanaged group or clone is left alone, because it could not start again. It keeps its node, also beyond
+    /// `clone-max`.
     FOLLOW_UNMANAGED_PARENT,
     /// No running resource is restarted to unfence its node.
     UNFENCE_WITHOUT_RESTART,
@@ -80,6 +82,7 @@ public enum Behavior {
     /// A resource whose start waits for an unmount, such as an NFS server that moves, is stopped only after that.
     UNMOUNT_FIRST,
     /// Where no capacities are declared, a VM goes to a host on which it fits by the hosts' reports (`memory-overcommit`).
+    /// A migration that still does not fit is held, unless that raises the cost of the plan.
     COUNT_MEASURED_MEMORY,
     /// In a maintenance run, VMs go to the hosts that are finished.
     PREFER_FINISHED_HOSTS,
