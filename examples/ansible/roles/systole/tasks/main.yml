@@ -42,5 +42,6 @@
     - name: Set the policy
       ansible.builtin.command:
         argv: [systole, scheduler, policy, "{{ systole_policy }}"]
-      when: systole_is_dc and systole_policy not in ['', systole_former_policy | default(systole_policy)]
+      run_once: true
+      when: systole_policy not in ['', systole_former_policy | default(systole_policy)]
       changed_when: true
