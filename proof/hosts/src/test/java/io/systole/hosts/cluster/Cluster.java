@@ -77,10 +77,11 @@ public final class Cluster implements AutoCloseable {
     /// Removes what `add` has added.
     public void remove(ConfigurationPart... parts) {
         for (ConfigurationPart part : parts) {
+            write("change.xml", part.xml());
             anyHost()
                     .run(
-                            "cibadmin --delete --scope %s --xml-text \"%s\""
-                                    .formatted(part.section(), part.xml()));
+                            "cibadmin --delete --xml-file /shared/change.xml --scope "
+                                    + part.section());
         }
     }
 
