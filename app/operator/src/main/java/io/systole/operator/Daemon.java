@@ -9,6 +9,7 @@ import io.systole.http.ServedCluster;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.operator.PeriodicTask.Pause;
+import io.systole.operator.memory.HeapCleaner;
 import io.systole.operator.peer.Identity;
 import io.systole.operator.peer.Peers;
 import io.systole.operator.settings.Settings;
@@ -55,9 +56,6 @@ final class Daemon {
 
     /// This daemon's address and certificate; empty until the API is served.
     private volatile Optional<Identity> self = Optional.empty();
-
-    /// The size of the heap after the last collection that [#releaseMemory] has asked for.
-    private long collectedHeap;
 
     Daemon(Settings settings, Consumer<String> log) {
         this.settings = settings;
@@ -119,7 +117,7 @@ final class Daemon {
                         Pause.of(Duration.ofSeconds(30)),
                         tasks.task("memory", /* recovery= */ ""),
                         "Unused memory is not released",
-                        this::releaseMemory)
+                        new HeapCleaner()::collectIfDueOrGrown)
                 .start();
     }
 
@@ -172,14 +170,6 @@ final class Daemon {
         self = Optional.of(service.start(new Peers(tools)));
         // This host's address can now be announced to the others.
         missed.trigger();
-    }
-
-    /// Runs the garbage collector if the heap has grown. By itself the serial collector frees old CIBs only when the heap has
-    /// reached its limit.
-    private void releaseMemory() {
-        if (Runtime.getRuntime().totalMemory() <= collectedHeap) return;
-        System.gc();
-        collectedHeap = Runtime.getRuntime().totalMemory();
     }
 
     /// Creates the task that advances operator requests after each change of the CIB. On the DC it takes the next step of a

@@ -187,8 +187,9 @@ final class Tables {
                             settings    |
                             certificate |
                             peer        | certificate
+                            memory      |
                             signin      |
-                            helper      |
+                            helper      | memory
                             .           | *
                             """),
                     Table.of(

@@ -3,6 +3,7 @@ package io.systole.operator.helper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.host.helper.HelperService;
+import io.systole.operator.memory.HeapCleaner;
 import io.systole.pacemaker.tools.HostSlowness;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -31,9 +32,6 @@ final class HelperServer {
     /// In bytes: enough for the names and versions of many thousand VMs.
     private static final int MAX_REQUEST = 4 << 20;
 
-    /// By itself the serial collector lets old garbage pile up for hours.
-    private static final Duration COLLECTION_INTERVAL = Duration.ofMinutes(5);
-
     private final ServerSocketChannel socket;
     private final HelperService service;
     private final ExecutorService threads =
@@ -47,14 +45,11 @@ final class HelperServer {
     void run() throws IOException {
         try (var selector = Selector.open()) {
             socket.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
-            long collectedAt = System.nanoTime();
+            var heap = new HeapCleaner();
             while (selector.select(_ -> {}, IDLE.toMillis()) > 0) {
                 SocketChannel connection = socket.accept();
                 if (connection != null) threads.execute(() -> answer(connection));
-                if (System.nanoTime() - collectedAt > COLLECTION_INTERVAL.toNanos()) {
-                    System.gc();
-                    collectedAt = System.nanoTime();
-                }
+                heap.collectIfDue();
             }
         }
     }
