@@ -48,7 +48,7 @@ class InstalledPackageIT {
                 case $* in *AOTCache*) set -- -XX:AOTMode=on "$@" ;; esac
                 exec qemu-x86_64 -cpu qemu64 /usr/lib/systole/runtime/bin/real-java "$@"
                 END
-                mkdir -p /run/systole /var/lib/systole && touch /tmp/log
+                mkdir -p /run/systole /var/lib/systole && touch /run/output
                 """);
         assertStarts(
                 "systole simulate /tmp/cib.xml --standby xen1", () -> hasSaid("Migrate *domU1"));
@@ -56,7 +56,7 @@ class InstalledPackageIT {
                 "echo -e 'hacluster\\nwrong' | /usr/lib/systole/check-password",
                 () -> hasSaid("^no$"));
         assertStarts(
-                "PCMK_logfile=/tmp/log /usr/lib/systole/pacemaker-schedulerd",
+                "PCMK_logfile=/run/output /usr/lib/systole/pacemaker-schedulerd",
                 () -> hasSaid("is ready to decide"));
         assertStarts("/usr/lib/systole/systoled", () -> hasSaid("Is Pacemaker running"));
     }
@@ -197,14 +197,16 @@ class InstalledPackageIT {
         return host.attempt("systemctl is-enabled systoled systole-check-password.socket").output();
     }
 
-    /// A daemon ends with the host.
+    /// A daemon ends with the host. The output is not in `/tmp`: Pacemaker's tools give their log to `hacluster`, and then
+    /// `fs.protected_regular` would keep root from appending to it.
+
     private void assertStarts(String line, BooleanSupplier works) {
-        Process program = host.start("bash", "-c", line + " >>/tmp/log 2>&1");
+        Process program = host.start("bash", "-c", line + " >>/run/output 2>&1");
         until(line, () -> !program.isAlive() || works.getAsBoolean());
-        assertTrue(works.getAsBoolean(), () -> line + ": " + host.run("cat /tmp/log"));
+        assertTrue(works.getAsBoolean(), () -> line + ": " + host.run("cat /run/output"));
     }
 
     private boolean hasSaid(String pattern) {
-        return host.attempt("grep '%s' /tmp/log".formatted(pattern)).succeeded();
+        return host.attempt("grep '%s' /run/output".formatted(pattern)).succeeded();
     }
 }
