@@ -57,8 +57,6 @@ class AnsibleRoleIT {
                     ConfigurationPart.guest("domU1"),
                     ConfigurationPart.guest("domU2"),
                     ConfigurationPart.order("domU1", "domU2"));
-            // The index of man pages would take a minute.
-            cluster.hosts().forEach(it -> it.run("rm -f /var/lib/man-db/auto-update"));
             dc.receive(
                     Path.of(System.getProperty("systole.home"), "examples/ansible"),
                     "/opt/ansible");
@@ -66,7 +64,9 @@ class AnsibleRoleIT {
             dc.write("/opt/ansible/ansible.cfg", SETTINGS);
             Host other = cluster.hosts().stream().filter(it -> it != dc).findFirst().orElseThrow();
 
-            String first = play(dc, other);
+            assertAFailureSparesTheDc(dc, other);
+
+            String first = play(dc, other, "-e systole_policy=continuity", 0);
             assertTrue(
                     first.matches(
                             "(?s).*Install the Debian package[^\n]*\nchanged: .%s.*Install the Debian package[^\n]*\nchanged: .%s.*"
@@ -80,25 +80,40 @@ class AnsibleRoleIT {
             assertEquals(2, status.lines().filter(it -> it.contains(version)).count(), status);
 
             List<String> before = state(cluster);
-            String second = play(dc, other);
+            String second = play(dc, other, "-e systole_policy=continuity", 0);
             assertEquals(
                     2, second.lines().filter(it -> it.contains(" changed=0 ")).count(), second);
             assertEquals(before, state(cluster));
+
+            play(dc, other, "-e systole_policy=pacemaker --limit " + other, 0);
+            status = dc.run("systole scheduler status");
+            assertTrue(status.contains("policy pacemaker"), status);
             assertEquals(List.of(1, 1), List.of(cluster.boots("domU1"), cluster.boots("domU2")));
             assertEquals(List.of(), cluster.power().fencings());
         }
     }
 
+    private static void assertAFailureSparesTheDc(Host dc, Host other) throws IOException {
+        String query = "dpkg-query --show systole || true";
+        String before = dc.run(query);
+        other.write("/etc/dpkg/dpkg.cfg.d/failure", "pre-invoke=false\n");
+        String output = play(dc, other, "", 2);
+        assertTrue(output.contains("error executing hook"), output);
+        assertEquals(before, dc.run(query), output);
+        other.run("rm /etc/dpkg/dpkg.cfg.d/failure");
+    }
+
     /// The DC comes first in the inventory. On a busy machine this takes longer than `Host.run` would wait.
-    private static String play(Host dc, Host other) throws IOException {
+    private static String play(Host dc, Host other, String options, int exitCode)
+            throws IOException {
         Process ansible =
                 dc.start(
                         "bash",
                         "-c",
-                        "cd /opt/ansible && LC_ALL=C.UTF-8 timeout 15m ansible-playbook -u root -i %s,%s install.yml -e systole_package=systole.deb -e systole_policy=continuity </dev/null 2>&1"
-                                .formatted(dc, other));
+                        "cd /opt/ansible && LC_ALL=C.UTF-8 timeout 15m ansible-playbook -u root -i %s,%s install.yml -e systole_package=systole.deb %s </dev/null 2>&1"
+                                .formatted(dc, other, options));
         String output = new String(ansible.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, ansible.onExit().join().exitValue(), output);
+        assertEquals(exitCode, ansible.onExit().join().exitValue(), output);
         return output;
     }
 
