@@ -41,6 +41,9 @@ class MixedVersionsIT {
             printf '%s\\n' [Service] 'BindReadOnlyPaths=/etc/small-meminfo:/proc/meminfo /etc/small-stat:/proc/stat' >/etc/systemd/system/systoled.service.d/small.conf
             """;
 
+    /// Versions before 0.9 don't report it.
+    private static final String UNREPORTED_MEMORY = "The memory of xen1 was not checked";
+
     private final SystemdHosts systemd = new SystemdHosts();
 
     @AfterEach
@@ -65,8 +68,12 @@ class MixedVersionsIT {
             Packages.install(upgraded, present);
             List<Integer> boots = guests.stream().map(WritingGuest::boot).toList();
 
-            drainAndBalance(cluster, guests, old, upgraded);
-            drainAndBalance(cluster, guests, upgraded, old);
+            cluster.untilIdle();
+            Host dc = cluster.coordinator();
+            Host other = dc == old ? upgraded : old;
+            drainAndBalance(cluster, guests, other, dc);
+            drainAndBalance(cluster, guests, dc, other);
+
             assertEquals(boots, guests.stream().map(WritingGuest::boot).toList());
 
             // Each guest boots from the definition that the other version has written.
@@ -90,7 +97,9 @@ class MixedVersionsIT {
     private static void drainAndBalance(
             Cluster cluster, List<WritingGuest> guests, Host dc, Host other) {
         cluster.untilIdle();
-        if (cluster.coordinator() != dc) other.run("systole scheduler restart");
+        // This restarts the controller of the present DC. Being the younger one, it then also loses
+        // the election that Pacemaker 3 holds at each drain.
+        other.run("systole scheduler restart");
         cluster.untilIdle();
         assertEquals(dc, cluster.coordinator());
 
@@ -99,7 +108,7 @@ class MixedVersionsIT {
                 "drain %s --plan".formatted(guests.getFirst().host()),
                 it ->
                         it.contains("0 outages")
-                                && !it.contains("not checked")
+                                && !it.replace(UNREPORTED_MEMORY, "").contains("not checked")
                                 && !it.contains("earlier findings"));
         drain(guests, other, dc);
         dc.run("systole undrain %s --yes".formatted(other));
@@ -154,7 +163,8 @@ class MixedVersionsIT {
         assertEquals(host, guest.host());
         String monitor = host.run("crm_mon --one-shot");
         assertTrue(
-                monitor.lines()
+                monitor.replace(" (Monitoring)", "")
+                        .lines()
                         .anyMatch(
                                 it -> it.contains(guest.name()) && it.endsWith("Started " + host)),
                 monitor);
