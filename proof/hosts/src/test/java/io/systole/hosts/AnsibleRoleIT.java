@@ -96,9 +96,9 @@ class AnsibleRoleIT {
     private static void assertAFailureSparesTheDc(Host dc, Host other) throws IOException {
         String query = "dpkg-query --show systole || true";
         String before = dc.run(query);
-        other.write("/etc/dpkg/dpkg.cfg.d/failure", "pre-invoke=false\n");
+        other.write("/etc/dpkg/dpkg.cfg.d/failure", "pre-invoke=/missing-hook\n");
         String output = play(dc, other, "", 2);
-        assertTrue(output.contains("error executing hook"), output);
+        assertTrue(output.contains("/missing-hook"), output);
         assertEquals(before, dc.run(query), output);
         other.run("rm /etc/dpkg/dpkg.cfg.d/failure");
     }
