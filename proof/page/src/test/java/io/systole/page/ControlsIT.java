@@ -127,7 +127,9 @@ class ControlsIT extends BrowserFixture {
         next.waitFor();
         if (dialog.locator(".confirm").count() == 0) next.click();
         confirm(dialog.locator(".confirm"));
-        if (dialog.count() > 0) confirm(dialog.locator(".confirm"));
+        if (dialog.count() == 0) return;
+        assertEquals(1, dialog.locator(".confirm").count(), pressed + ": " + dialog.textContent());
+        confirm(dialog.locator(".confirm"));
     }
 
     private void confirm(Locator button) {
@@ -140,6 +142,8 @@ class ControlsIT extends BrowserFixture {
         page.waitForFunction(
                 "before => !page.isSending && (page.problem || page.changes > before)", changes);
         page.waitForTimeout(200);
+        // The dialog closes in the next frame, which can be late on a busy machine.
+        page.evaluate("() => new Promise(requestAnimationFrame)");
         isConfirming = false;
     }
 }
