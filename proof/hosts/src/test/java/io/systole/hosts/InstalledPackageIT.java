@@ -199,7 +199,6 @@ class InstalledPackageIT {
 
     /// A daemon ends with the host. The output is not in `/tmp`: Pacemaker's tools give their log to `hacluster`, and then
     /// `fs.protected_regular` would keep root from appending to it.
-
     private void assertStarts(String line, BooleanSupplier works) {
         Process program = host.start("bash", "-c", line + " >>/run/output 2>&1");
         until(line, () -> !program.isAlive() || works.getAsBoolean());

@@ -69,11 +69,10 @@ class MixedVersionsIT {
             List<Integer> boots = guests.stream().map(WritingGuest::boot).toList();
 
             cluster.untilIdle();
-            Host dc = cluster.coordinator();
-            Host other = dc == old ? upgraded : old;
-            drainAndBalance(cluster, guests, other, dc);
-            drainAndBalance(cluster, guests, dc, other);
-
+            Host firstDc = cluster.coordinator();
+            Host nextDc = firstDc == old ? upgraded : old;
+            drainAndBalance(cluster, guests, nextDc, firstDc);
+            drainAndBalance(cluster, guests, firstDc, nextDc);
             assertEquals(boots, guests.stream().map(WritingGuest::boot).toList());
 
             // Each guest boots from the definition that the other version has written.
@@ -93,7 +92,8 @@ class MixedVersionsIT {
         }
     }
 
-    /// Drains the other host and then the DC, each by a command on the opposite host. It ends with a guest on each host.
+    /// Makes `dc` the DC in place of `other`. Then drains `other` and `dc`, each by a command on the opposite host.
+    /// It ends with a guest on each host.
     private static void drainAndBalance(
             Cluster cluster, List<WritingGuest> guests, Host dc, Host other) {
         cluster.untilIdle();
