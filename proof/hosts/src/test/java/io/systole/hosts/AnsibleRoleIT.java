@@ -85,7 +85,9 @@ class AnsibleRoleIT {
                     2, second.lines().filter(it -> it.contains(" changed=0 ")).count(), second);
             assertEquals(before, state(cluster));
 
-            play(dc, other, "-e systole_policy=pacemaker --limit " + other, 0);
+            // The switch may have made the other host the DC.
+            Host notDc = cluster.coordinator() == dc ? other : dc;
+            play(dc, other, "-e systole_policy=pacemaker --limit " + notDc, 0);
             status = dc.run("systole scheduler status");
             assertTrue(status.contains("policy pacemaker"), status);
             assertEquals(List.of(1, 1), List.of(cluster.boots("domU1"), cluster.boots("domU2")));
