@@ -15,6 +15,11 @@ public sealed interface ClusterReply {
         return new Accepted();
     }
 
+    /// The refusal of a change that is based on a former configuration.
+    static ClusterReply outdated() {
+        return new Refused("the configuration has changed meanwhile");
+    }
+
     default boolean isAccepted() {
         return this instanceof Accepted;
     }

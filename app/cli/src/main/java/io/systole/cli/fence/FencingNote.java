@@ -3,13 +3,11 @@ package io.systole.cli.fence;
 import io.systole.cib.document.Element;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.control.ClusterReply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.model.NodeName;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /// Records the operator's reason for a fencing in the CIB while the fencing lasts. Afterwards the reason remains only in the
 /// journal.
@@ -26,9 +24,10 @@ final class FencingNote implements AutoCloseable {
         this.cluster = cluster;
         this.host = host;
         this.reason = reason;
-        former = noted();
+        former = noted(cluster.document());
         if (reason.isEmpty()) return;
-        change(document -> Drain.withReason(document, host, reason.get()))
+        // A fencing must not wait for running migrations.
+        cluster.changeAtOnce(document -> Drain.withReason(document, host, reason.get()))
                 .ifRefused(refusal -> {
                     throw new Failure(
                             ExitCodes.FAILED,
@@ -36,22 +35,18 @@ final class FencingNote implements AutoCloseable {
                 });
     }
 
-    /// Changes the CIB at once, because a fencing must not wait for running migrations.
-    private ClusterReply change(UnaryOperator<Element> note) {
-        Element document = cluster.document();
-        return cluster.changeAtOnce(document, note.apply(document));
-    }
-
-    private Optional<String> noted() {
-        return CibValues.attribute(cluster.document(), host, CibValues.REASON);
+    private Optional<String> noted(Element document) {
+        return CibValues.attribute(document, host, CibValues.REASON);
     }
 
     /// Restores the former reason, unless another request has changed the attribute meanwhile.
     @Override
     public void close() {
-        if (reason.isEmpty() || !reason.equals(noted())) return;
-        change(document ->
-                former.map(it -> Drain.withReason(document, host, it))
-                        .orElseGet(() -> Drain.withoutReason(document, host)));
+        if (reason.isEmpty()) return;
+        cluster.changeAtOnce(document ->
+                reason.equals(noted(document))
+                        ? former.map(it -> Drain.withReason(document, host, it))
+                                .orElseGet(() -> Drain.withoutReason(document, host))
+                        : document);
     }
 }

@@ -34,7 +34,8 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
                 .formatted(cause);
     }
 
-    /// Runs the work, then reboots the host. Returns empty once the host is going down, or else the reason for the failure.
+    /// Runs the work, then reboots the host. Returns empty once the host is going down or its turn is over, or else the
+    /// reason for the failure.
     Optional<HostWork.Unfinished> after(HostWork work) throws InterruptedException {
         // An earlier command may already have done the work and begun the reboot.
         Optional<String> formerBoot = MaintenanceRun.formerBoot(cluster.document(), host);
@@ -55,7 +56,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
                         isThisHost
                                 ? MaintenanceRun.awaitingBoot(document, host, boot, cluster.now())
                                 : MaintenanceRun.working(document, host));
-        if (refused.isPresent()) return refused;
+        if (refused.isPresent() || !isWorkedOn()) return refused;
         Optional<HostWork.Unfinished> unfinished = work.on(host);
         // A lost ssh connection is no failure if the work has itself rebooted the host.
         if (unfinished.isPresent() && !(unfinished.get().mayBeReboot() && leavesSoon(boot)))
@@ -66,7 +67,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
         return refused.isPresent() ? refused : reboot(boot, isThisHost);
     }
 
-    /// Reboots the host, unless the work has done that already or the shutdown would now do harm.
+    /// Reboots the host, unless the work has done that already, its turn is over, or the shutdown would now do harm.
     private Optional<HostWork.Unfinished> reboot(String boot, boolean isThisHost)
             throws InterruptedException {
         boolean isNewBoot =
@@ -75,6 +76,12 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
         if (isLeaving(cluster.view(), boot)) {
             execution.print(
                     "%s is leaving the cluster or has left it, and is refilled after its next boot. If it is not rebooting, reboot it."
+                            .formatted(host));
+            return Optional.empty();
+        }
+        if (!isWorkedOn()) {
+            execution.print(
+                    "%s was put back in service during the work, so it is not rebooted."
                             .formatted(host));
             return Optional.empty();
         }
@@ -96,6 +103,11 @@ record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName 
                 : HostWork.failed(
                         "%s was not rebooted: %s."
                                 .formatted(host, refusal.get().replaceFirst("\\.$", "")));
+    }
+
+    /// False once `maintenance skip` or `undrain` has ended the host's turn.
+    private boolean isWorkedOn() {
+        return MaintenanceRun.of(cluster.document()).get(host) == MaintenanceRun.State.WORKING;
     }
 
     private Optional<HostWork.Unfinished> changeCib(UnaryOperator<Element> change) {

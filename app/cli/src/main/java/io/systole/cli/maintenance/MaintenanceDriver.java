@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 
 /// Drives a maintenance run to its end for `systole maintenance run` and `resume`: waits until each host is drained, runs the
@@ -299,11 +300,14 @@ final class MaintenanceDriver {
     /// Undrains the host after its work, unless `systole undrain` has done that already.
     /// Resources whose move back would interrupt something stay where they are.
     private void undrain(NodeName host) {
-        if (hostReadyForWork(cluster.view()).filter(host::equals).isEmpty()) return;
-        cluster.change(document ->
-                        LiveReturn.only(
-                                cluster.snapshot().with(document),
-                                MaintenanceRun.undrained(cluster.snapshot().with(document), host)))
-                .ifRefused(Failure::refusedByCluster);
+        Predicate<Element> isWorkedOn = it -> MaintenanceRun.of(it).get(host) == State.WORKING;
+        ClusterReply reply =
+                cluster.changeWhile(
+                        isWorkedOn,
+                        document -> {
+                            Snapshot now = cluster.snapshot().with(document);
+                            return LiveReturn.only(now, MaintenanceRun.undrained(now, host));
+                        });
+        if (isWorkedOn.test(cluster.document())) reply.ifRefused(Failure::refusedByCluster);
     }
 }

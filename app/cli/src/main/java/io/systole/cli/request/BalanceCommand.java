@@ -4,8 +4,10 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
+import io.systole.control.ClusterReply;
 import io.systole.control.balance.BalanceMove;
 import io.systole.control.balance.BalancePlan;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.load.ClusterLoad;
@@ -70,7 +72,8 @@ public final class BalanceCommand extends ClusterCommand {
             throws InterruptedException {
         Instant deadline = change.deadline(cluster.now());
         var moved = new HashSet<String>();
-        for (int i = 0; i < plan.moves().size(); i++) {
+        int attempts = 0;
+        while (made.size() < plan.moves().size()) {
             if (execution.watcher().until(BalanceCommand::idle, deadline)
                     instanceof Progress.UnderWay)
                 throw new Failure(Failure.TIMEOUT, "Timed out. No further VM is moved.");
@@ -79,10 +82,17 @@ public final class BalanceCommand extends ClusterCommand {
                     BalancePlan.of(view, /* mostMoves= */ 1, moved).moves().stream().findFirst();
             if (next.isEmpty()) break;
             BalanceMove move = next.get();
-            if (!move.equals(plan.moves().get(i)))
+            if (!move.equals(plan.moves().get(made.size())))
                 execution.print("The plan has changed. Next: " + move.sentence());
-            cluster.change(view.document(), move.in(view.snapshot(), change.reason.given()))
-                    .ifRefused(Failure::refusedByCluster);
+            ClusterReply reply =
+                    cluster.change(
+                            view.document(), move.in(view.snapshot(), change.reason.given()));
+            boolean isOutdated =
+                    !reply.isAccepted()
+                            && !CibValues.hasSameConfiguration(view.document(), cluster.document());
+            if (isOutdated && ++attempts < OperatedCluster.ATTEMPTS) continue;
+            reply.ifRefused(Failure::refusedByCluster);
+            attempts = 0;
             if (change.noWait.isGiven()) {
                 made.add(move);
                 execution.print(move.request().continuationMessage());

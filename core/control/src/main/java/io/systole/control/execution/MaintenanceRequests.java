@@ -18,6 +18,8 @@ import io.systole.scheduler.Schedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /// Starts and controls a maintenance run. Each method returns the reason if the request was refused.
@@ -52,10 +54,12 @@ public final class MaintenanceRequests {
     private Optional<String> run(List<NodeName> hosts, UnaryOperator<Element> withOptions) {
         return objection()
                 .or(() ->
-                        change(it ->
-                                withReasonOnHosts(
-                                        withOptions.apply(MaintenanceRun.begin(it, hosts)),
-                                        hosts)));
+                        change(
+                                hasSame(MaintenanceRun::remaining),
+                                it ->
+                                        withReasonOnHosts(
+                                                withOptions.apply(MaintenanceRun.begin(it, hosts)),
+                                                hosts)));
     }
 
     /// Returns why no run can begin; empty if one can.
@@ -99,7 +103,10 @@ public final class MaintenanceRequests {
 
     /// Applies the action to the run in progress.
     public Optional<String> make(Action action) {
-        return changeRun(document -> action.applyTo(cluster.snapshot().with(document)));
+        // If the run has gone on meanwhile, `skip` would leave out another host.
+        return changeRun(
+                action == Action.SKIP ? hasSame(MaintenanceRun::current) : _ -> true,
+                document -> action.applyTo(cluster.snapshot().with(document)));
     }
 
     /// Returns what the action would do, ignoring the later hosts of the run.
@@ -113,23 +120,42 @@ public final class MaintenanceRequests {
     /// Resumes the run. This is refused if the run waits for the operator's consent to an interruption.
     public Optional<String> resume() {
         return MaintenanceText.unaccepted(cluster.document())
-                .or(() -> changeRun(MaintenanceRun::resumed));
+                .or(() -> changeRun(hasSamePause(), MaintenanceRun::resumed));
     }
 
     /// Resumes the run, and records the operator's consent to this plan for its remaining hosts.
     public Optional<String> resume(RunPlan accepted, RunOptions options) {
-        return changeRun(document ->
-                withPlanAndOptions(MaintenanceRun.resumed(document), accepted, options));
+        return changeRun(
+                hasSamePause(),
+                document ->
+                        withPlanAndOptions(MaintenanceRun.resumed(document), accepted, options));
     }
 
-    private Optional<String> changeRun(UnaryOperator<Element> request) {
+    /// `resume` must not end a pause that the operator has not seen.
+    private Predicate<Element> hasSamePause() {
+        return hasSame(it -> MaintenanceRun.of(it).containsValue(State.PAUSED))
+                .and(hasSame(RunOptions::pausedFor))
+                .and(hasSame(MaintenanceText::unaccepted));
+    }
+
+    /// Returns a test whether a CIB agrees with the present one in this property.
+    private Predicate<Element> hasSame(Function<Element, Object> property) {
+        Object present = property.apply(cluster.document());
+        return document -> property.apply(document).equals(present);
+    }
+
+    private Optional<String> changeRun(Predicate<Element> isValid, UnaryOperator<Element> request) {
         return MaintenanceRun.of(cluster.document()).isEmpty()
                 ? Optional.of(NO_RUN)
-                : change(it -> withReasonOnHosts(request.apply(it), MaintenanceRun.remaining(it)));
+                : change(
+                        isValid,
+                        it -> withReasonOnHosts(request.apply(it), MaintenanceRun.remaining(it)));
     }
 
-    private Optional<String> change(UnaryOperator<Element> request) {
-        return cluster.change(request).refusal().map(reason -> "Refused: " + reason + ".");
+    private Optional<String> change(Predicate<Element> isValid, UnaryOperator<Element> request) {
+        return cluster.changeWhile(isValid, request)
+                .refusal()
+                .map("Refused: %s. See: systole maintenance status"::formatted);
     }
 
     /// Returns the progress of the run, a line for each host.

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /// Wraps a [Cluster] for commands and API requests: collects its events, caches the scheduler's view, and submits changes.
@@ -46,6 +47,9 @@ public final class OperatedCluster {
     /// The age up to which a view is reused even if the scheduler's next decision is due. In a large cluster a decision may take
     /// seconds.
     private static final Duration LONGEST_VIEW = Duration.ofSeconds(10);
+
+    /// How often a change is tried while others change the configuration.
+    public static final int ATTEMPTS = 5;
 
     private final Cluster cluster;
     private final ClusterTime time;
@@ -180,10 +184,10 @@ public final class OperatedCluster {
 
     // ---- Changes.
 
-    /// Applies the function to the present CIB, and writes the result like [#change(Element, Element)].
+    /// Applies the function to the present CIB, and writes the result like [#change(Element, Element)]. After a concurrent
+    /// change of the configuration it does both again.
     public ClusterReply change(UnaryOperator<Element> request) {
-        Element document = document();
-        return change(document, request.apply(document));
+        return changeWhile(_ -> true, request);
     }
 
     /// Writes the configuration of `changed`, once that breaks no migration. Refuses it if the [Patience] ends before that.
@@ -195,6 +199,27 @@ public final class OperatedCluster {
         if (danger.isPresent() && !awaitMigrations(changed))
             return new ClusterReply.Refused(danger.get().refusal());
         return changeAtOnce(basis, changed);
+    }
+
+    /// Like [#change(UnaryOperator)], for a request that a concurrent change may invalidate.
+    ///
+    /// @param isValid whether the request still does in this CIB what the operator has asked for
+    public ClusterReply changeWhile(Predicate<Element> isValid, UnaryOperator<Element> request) {
+        return retrying(basis ->
+                isValid.test(basis)
+                        ? change(basis, request.apply(basis))
+                        : ClusterReply.outdated());
+    }
+
+    /// Repeats a write that was refused while the configuration changed.
+    private ClusterReply retrying(Function<Element, ClusterReply> write) {
+        for (int attempt = 1; ; attempt++) {
+            Element basis = document();
+            ClusterReply reply = write.apply(basis);
+            if (reply.isAccepted()
+                    || attempt == ATTEMPTS
+                    || CibValues.hasSameConfiguration(basis, document())) return reply;
+        }
     }
 
     /// Lets changes wait for migrations. Without this they are refused instead.
@@ -226,6 +251,11 @@ public final class OperatedCluster {
         });
     }
 
+    /// Like [#change(UnaryOperator)], but writes like [#changeAtOnce(Element, Element)].
+    public ClusterReply changeAtOnce(UnaryOperator<Element> request) {
+        return retrying(basis -> changeAtOnce(basis, request.apply(basis)));
+    }
+
     /// Writes the configuration even if that breaks a migration. This is for what can't wait, such as a fencing.
     public ClusterReply changeAtOnce(Element basis, Element changed) {
         return user.map(it -> cluster.change(basis, changed, it))
@@ -235,14 +265,12 @@ public final class OperatedCluster {
     /// Removes the meta-attributes that note a resource's failed checks. Call this after a clean-up, because a failure that is
     /// still in a history would be noted again.
     public ClusterReply dismissFailedChecks(String resource) {
-        for (int attempt = 1; ; attempt++) {
-            Element basis = document();
+        return retrying(basis -> {
             Element changed = FailedCheckNotes.without(basis, resource);
-            if (CibValues.hasSameConfiguration(basis, changed)) return ClusterReply.accepted();
-            // The clean-up itself changes the configuration: Pacemaker sets last-lrm-refresh.
-            ClusterReply reply = change(basis, changed);
-            if (reply.isAccepted() || attempt == RequestSubmission.ATTEMPTS) return reply;
-        }
+            return CibValues.hasSameConfiguration(basis, changed)
+                    ? ClusterReply.accepted()
+                    : change(basis, changed);
+        });
     }
 
     /// Makes the next change that is due after a request.

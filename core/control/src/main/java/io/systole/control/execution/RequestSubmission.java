@@ -14,9 +14,6 @@ import java.util.function.Supplier;
 
 /// Submits an operator's request: plans it, gets consent for its outages, and changes the CIB. It does not wait for the effects.
 public final class RequestSubmission {
-    /// How often to plan again if the configuration has changed.
-    static final int ATTEMPTS = 5;
-
     private RequestSubmission() {}
 
     /// A request with its plan.
@@ -58,7 +55,7 @@ public final class RequestSubmission {
             OperatedCluster cluster, Request request, Optional<String> reason, Requester requester)
             throws InterruptedException {
         if (request.needsCurrentReports()) cluster.cluster().repeatPrechecks();
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < OperatedCluster.ATTEMPTS; attempt++) {
             Snapshot now = cluster.snapshot();
             // Another operator may have made the same request meanwhile.
             if (request.objection(now.document(), requester.isForced()).isPresent())
