@@ -141,6 +141,8 @@ class ControlsIT extends BrowserFixture {
         button.click();
         page.waitForFunction(
                 "before => !page.isSending && (page.problem || page.changes > before)", changes);
+        // That event may have come from an earlier change.
+        page.waitForCondition(() -> (Boolean) page.evaluate("() => isCurrent()"));
         page.waitForTimeout(200);
         // The dialog closes in the next frame, which can be late on a busy machine.
         page.evaluate("() => new Promise(requestAnimationFrame)");
