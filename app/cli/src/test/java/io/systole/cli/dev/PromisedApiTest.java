@@ -49,6 +49,7 @@ class PromisedApiTest {
         return served("/metrics")
                 .lines()
                 .filter(line -> !line.startsWith("# HELP"))
+                .map(line -> line.replaceFirst("version=\"[^\"]*\"", "version"))
                 .map(line -> line.startsWith("#") ? line : line.replaceFirst(" \\S+$", ""))
                 .toList();
     }

@@ -117,6 +117,11 @@ class PromisedAnswersTest extends SimulatedCommands {
             case "unhealthy" -> cluster.services().killInMigration(words[2]);
             case "undefined" -> cluster.resourceFaults().removeDefinition(words[2], XEN1);
             case "defined" -> cluster.resourceFaults().restoreDefinition(words[2], XEN1);
+            case "measured" ->
+                    List.of(XEN1, XEN2)
+                            .forEach(it ->
+                                    cluster.report(
+                                            it, "#systole-memory", "16384|1024 domU1,domU2"));
             case "loose" -> {
                 // A libvirt domain and a Xen file that the cluster doesn't know.
                 reachesHosts = true;

@@ -6,13 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.ClusterShutdown;
+import io.systole.cib.status.DiskJob;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.FailedCheck.Occasion;
 import io.systole.cib.status.HostFact;
 import io.systole.cib.status.HostFact.Defect;
+import io.systole.cib.status.IncompatibleHosts;
+import io.systole.cib.status.MemoryReport;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cli.Promised;
+import io.systole.control.edit.CibValues;
 import io.systole.control.history.ClusterHistory;
+import io.systole.control.report.HostPlatform;
 import io.systole.control.report.LoadReport;
 import io.systole.control.report.LoadReport.Amount;
 import io.systole.http.json.Json;
@@ -25,7 +31,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -138,6 +146,7 @@ class PromisedRecordsTest extends SimulatedCommands {
         assertEquals(new Note.MonitorRetry(2, 3, 5), StepNumber.noteInRecurring(224_000_007));
         assertEquals(new Note.ArrivalCheck(20), StepNumber.noteIn(1_020_000_007));
         assertEquals(new Note.ChangeCheck(2), StepNumber.noteIn(2_102_000_007));
+        assertEquals(new Note.CrashCheck(), StepNumber.noteInRecurring(961_000_007));
         assertEquals(new Note.RepeatedProbe(), StepNumber.noteIn(2_120_000_007));
         assertTrue(StepNumber.isKept(3_500_000));
         assertFalse(StepNumber.isKept(3_499_999));
@@ -157,6 +166,63 @@ class PromisedRecordsTest extends SimulatedCommands {
                 HostFact.parse(
                         "a running 1798171200 guest|b hidden 1798171200 guest|c definition-missing /c.xml"
                                 + "|d other-name guest|e file-missing /e.img|f bridge-missing br0|g definition-outdated /g.xml"));
+    }
+
+    @Test
+    void factsAboutJobsAndDomainsKeepTheirMeaning() {
+        assertEquals(
+                List.of(
+                        new HostFact.Busy("a", AT, new DiskJob("guest", Optional.empty())),
+                        new HostFact.Busy("b", AT, new DiskJob("guest", Optional.of("vda"))),
+                        new HostFact.Domain("c", HostFact.DomainState.INCOMPLETE, "1f"),
+                        new HostFact.Unfit("d", Defect.STATE_UNAVAILABLE, "no hook")),
+                HostFact.parse(
+                        "a busy 1798171200 guest|b busy 1798171200 guest vda|c domain incomplete 1f|d state-unavailable no hook"));
+        assertTrue(
+                new MigrationReport.Failed("a", "the guest no longer runs on its source")
+                        .isGuestGone());
+    }
+
+    @Test
+    void reportsOfMemoryAndProcessorsKeepTheirMeaning() {
+        assertEquals(
+                Optional.of(
+                        new MemoryReport(23040, Map.of("web", 4096L, "db", 4096L, "dns", 512L))),
+                MemoryReport.parse("23040|4096 web,db|512 dns"));
+        assertEquals(
+                new HostPlatform(
+                        "Intel", List.of("aes", "avx"), List.of("pc-q35-7.2"), List.of("Westmere")),
+                HostPlatform.parse(
+                        "vendor Intel|features aes,avx|machines pc-q35-7.2|models Westmere"));
+        assertEquals(
+                Map.of(
+                        XEN1,
+                        new HostFact.Unfit("db", Defect.CPU_FEATURES, "avx2, bmi1"),
+                        XEN2,
+                        new HostFact.Unfit("db", Defect.MACHINE_TYPE, "pc-q35-8.2")),
+                IncompatibleHosts.parse(
+                                "db", "xen1 cpu-features avx2, bmi1|xen2 machine-type pc-q35-8.2")
+                        .defects());
+    }
+
+    @Test
+    void aShutdownKeepsItsMeaning() {
+        Element noted =
+                CibValues.withAttribute(
+                        cluster.document(),
+                        XEN1,
+                        "systole-shutdown",
+                        "1798171200 poweroff limit=90 cancelled=1798171260 ran=web,db");
+        ClusterShutdown shutdown = ClusterShutdown.in(noted, AFTERWARDS).orElseThrow();
+        assertEquals(
+                new ClusterShutdown(
+                        AT,
+                        true,
+                        Optional.of(Duration.ofSeconds(90)),
+                        new LinkedHashMap<>(Map.of(XEN1, List.of("web", "db"))),
+                        new ClusterShutdown.Phase.Cancelled(AT.plusSeconds(60))),
+                shutdown);
+        assertEquals("#systole-shutdown-1798171200", shutdown.mark());
     }
 
     @Test

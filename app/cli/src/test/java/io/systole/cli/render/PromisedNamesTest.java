@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import io.systole.cib.Problem;
 import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.HostFact;
 import io.systole.cli.Promised;
 import io.systole.cli.request.CheckCommand;
 import io.systole.cli.review.ReviewJson;
@@ -151,6 +152,8 @@ class PromisedNamesTest {
         lines.add(words("systole-checks found", VmFinding.Kind.values(), Enum::name));
         lines.add(words("systole-checks problem", MigrationProblem.Kind.values(), Enum::name));
         lines.add(words("systole-checks unchecked", MissedPrecheck.Reason.values(), Enum::name));
+        lines.add(words("systole-facts defect", HostFact.Defect.values(), Enum::name));
+        lines.add(words("systole-facts domain", HostFact.DomainState.values(), Enum::name));
         lines.add(words("systole-run state", MaintenanceRun.State.values(), Object::toString));
         lines.add(words("systole-run remark", MaintenanceRun.Remark.values(), Object::toString));
         lines.add(words("systole-xen state", XenDomain.State.values(), Enum::name));

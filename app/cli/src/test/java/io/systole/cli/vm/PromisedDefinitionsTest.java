@@ -78,6 +78,15 @@ class PromisedDefinitionsTest {
             Files.writeString(file, "state");
             keeper.verify(domain, copy);
         }
+
+        Path manifest = Files.writeString(directory.resolve("manifest"), "tpm.format=TPM 1.2\n");
+        assertThrows(IOException.class, () -> keeper.verify(domain, copy));
+        Files.delete(directory.resolve("tpm"));
+        Files.writeString(manifest, "tpm.status=saved\n");
+        assertThrows(IOException.class, () -> keeper.verify(domain, copy));
+        Files.writeString(directory.resolve("tpm.first"), "state");
+        Files.writeString(manifest, "tpm.status=reset\n");
+        keeper.verify(domain, copy);
     }
 
     @Test
