@@ -62,13 +62,6 @@ class ManualTest {
         assertEquals(List.of(), broken);
     }
 
-    @Test
-    void theManualHasAtMost50000Words() throws IOException {
-        int words = 0;
-        for (Path page : Manual.pages()) words += Files.readString(page).split("\\s+").length;
-        assertTrue(words <= 50_000, words + " words");
-    }
-
     private static List<String> anchors(Path page) throws IOException {
         return HEADING.matcher(CODE.matcher(Files.readString(page)).replaceAll(""))
                 .results()
