@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.clusters.PastOperation;
 import io.systole.clusters.SmallCluster;
+import io.systole.model.AnnotatedStepNumber;
+import io.systole.model.AnnotatedStepNumber.Note;
 import io.systole.model.Policy;
-import io.systole.model.StepNumber;
-import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
@@ -44,7 +44,7 @@ class LiveSchedulerTest {
         Cluster reports(
                 String host, String task, int exitCode, long time, int step, String... migration) {
             String key = step + ":7:0:00000000-0000-0000-0000-000000000000";
-            boolean isArrivalCheck = StepNumber.noteIn(step) instanceof Note.ArrivalCheck;
+            boolean isArrivalCheck = AnnotatedStepNumber.noteIn(step) instanceof Note.ArrivalCheck;
             var operation =
                     op(task).call(++calls)
                             .rc(exitCode)
@@ -111,7 +111,7 @@ class LiveSchedulerTest {
     @Test
     void stepNumbersCountFailedMigrationsInARow() {
         Step first = only(new Cluster("xen1", "xen2").decide(), Task.MIGRATE_TO);
-        assertEquals(new Note.MigrationFailures(1), StepNumber.noteIn(first.id()));
+        assertEquals(new Note.MigrationFailures(1), AnnotatedStepNumber.noteIn(first.id()));
         assertEquals(Optional.of("60000"), first.meta("timeout"));
 
         var again =
@@ -121,13 +121,13 @@ class LiveSchedulerTest {
                         .reports("xen2", "monitor", 7, NOW - 99, 1)
                         .decide();
         Step second = only(again, Task.MIGRATE_TO);
-        assertEquals(new Note.MigrationFailures(2), StepNumber.noteIn(second.id()));
+        assertEquals(new Note.MigrationFailures(2), AnnotatedStepNumber.noteIn(second.id()));
         assertEquals(Optional.of("120000"), second.meta("timeout"), "it gets more time");
     }
 
     @Test
     void afterEachFailureATargetIsAvoidedTwiceAsLong() {
-        var noted = new StepNumber(5, new Note.MigrationFailures(3)).encoded();
+        var noted = new AnnotatedStepNumber(5, new Note.MigrationFailures(3)).encoded();
         for (int seconds : new int[] {39, 41}) {
             var graph =
                     new Cluster("xen1", "xen2")
@@ -145,7 +145,7 @@ class LiveSchedulerTest {
     /// The history of the source keeps the last `migrate_to` only.
     @Test
     void aFailureIsRememberedWhenAnotherTargetHasBeenTried() {
-        var failed = new StepNumber(5, new Note.MigrationFailures(1)).encoded();
+        var failed = new AnnotatedStepNumber(5, new Note.MigrationFailures(1)).encoded();
         var graph =
                 new Cluster("xen1", "xen2", "xen3")
                         .reports("xen2", "monitor", 7, NOW - 4, failed)
@@ -222,7 +222,7 @@ class LiveSchedulerTest {
         var cluster = new Cluster("xen1", "xen2");
         cluster.meta = new String[] {"allow-migrate", "true", "migration-check", "10"};
         Step check = only(cluster.decide(), Task.MONITOR);
-        assertEquals(new Note.ArrivalCheck(10), StepNumber.noteIn(check.id()));
+        assertEquals(new Note.ArrivalCheck(10), AnnotatedStepNumber.noteIn(check.id()));
         cluster.reports("xen1", "migrate_to", 0, NOW - 100, 5, "xen1", "xen2")
                 .reports("xen2", "migrate_from", 0, NOW - 99, 6, "xen1", "xen2")
                 .reports("xen1", "stop", 0, NOW - 98, 7);

@@ -143,7 +143,7 @@ public final class NodeStateEditor {
     /// Records the result of an operation in the history of its resource.
     ///
     /// @param names the ids that the history may have, the preferred one first
-    /// @param note the amount by which the scheduler's note for later plans raises the step number (see `StepNumber`)
+    /// @param note the amount by which the scheduler's note for later plans raises the step number (see `AnnotatedStepNumber`)
     /// @param expected the exit code that the transition expects
     void record(
             List<String> names,

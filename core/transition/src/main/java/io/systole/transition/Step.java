@@ -1,10 +1,10 @@
 package io.systole.transition;
 
+import io.systole.model.AnnotatedStepNumber;
+import io.systole.model.AnnotatedStepNumber.Note;
+import io.systole.model.AnnotatedStepNumber.Note.MonitorRetry;
 import io.systole.model.LenientParser;
 import io.systole.model.ParameterDigest;
-import io.systole.model.StepNumber;
-import io.systole.model.StepNumber.Note;
-import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import java.util.List;
@@ -117,7 +117,7 @@ public record Step(
 
     /// Returns the step's number with the notes for later plans, which the scheduler has left in its meta-attributes.
     /// Pacemaker's controller records that number with the result. A number has room for one note, and beside it for the
-    /// mark of a kept change; [StepNumber] has the encoding.
+    /// mark of a kept change; [AnnotatedStepNumber] has the encoding.
     public int idWithNotes() {
         Note note =
                 number("migration_failures")
@@ -128,7 +128,7 @@ public record Step(
                         .or(() -> meta(Note.CrashCheck.META).map(_ -> new Note.CrashCheck()))
                         .or(this::monitorRetry)
                         .orElse(Note.NONE);
-        var number = new StepNumber(id, note);
+        var number = new AnnotatedStepNumber(id, note);
         return (meta("change_kept").isPresent() ? number.kept() : number).encoded();
     }
 

@@ -15,7 +15,7 @@ import io.systole.control.history.CibUpdate;
 import io.systole.control.history.ClusterEventFinder;
 import io.systole.control.history.HistoryBuilder;
 import io.systole.control.history.JournalEntry;
-import io.systole.control.history.Movement;
+import io.systole.control.history.PastResourceChange;
 import io.systole.control.request.CancelMigration;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.status.ClusterStatus;
@@ -513,7 +513,7 @@ class SupervisedMigrationTest {
         assertEquals(Optional.of(N2), cluster.running().host("big"));
         assertEquals(
                 Optional.of(Duration.ofMillis(800)),
-                ((Movement.Result.Done) results().getFirst()).pause());
+                ((PastResourceChange.Result.Done) results().getFirst()).pause());
     }
 
     @Test
@@ -524,7 +524,7 @@ class SupervisedMigrationTest {
         String error =
                 "the guest is too busy: it needs a pause of 2.2 s, and migration-max-pause allows 1.0 s (set migration-max-pause=3s)";
         assertReported(error);
-        assertEquals(error, ((Movement.Result.Failed) results().getFirst()).reason());
+        assertEquals(error, ((PastResourceChange.Result.Failed) results().getFirst()).reason());
         assertEquals(1, attempts.size(), "it is a failure, with a backoff");
         assertEquals(Optional.of(N1), cluster.running().host("big"));
     }
@@ -653,11 +653,11 @@ class SupervisedMigrationTest {
         assertTrue(events.stream().anyMatch(it -> it.contains(part)), events::toString);
     }
 
-    private List<Movement.Result> results() {
+    private List<PastResourceChange.Result> results() {
         return history.history().decisions().stream()
                 .flatMap(it -> it.movements().stream())
                 .filter(it -> it.resource().equals("big"))
-                .map(Movement::result)
+                .map(PastResourceChange::result)
                 .toList();
     }
 

@@ -7,9 +7,9 @@ import static java.util.stream.Collectors.joining;
 import io.systole.cib.xml.CibWriter;
 import io.systole.clusters.PastOperation;
 import io.systole.clusters.SmallCluster;
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.Interval;
 import io.systole.model.ParameterDigest;
-import io.systole.model.StepNumber;
 import io.systole.scenarios.ScenarioCluster.Resource;
 import io.systole.scenarios.ScenarioCluster.Stage;
 import java.nio.charset.StandardCharsets;
@@ -222,11 +222,11 @@ final class ScenarioCib {
         if (move.from().equals(node)) {
             var note =
                     move.times() > 0
-                            ? new StepNumber.Note.MigrationFailures(move.times())
-                            : StepNumber.Note.NONE;
+                            ? new AnnotatedStepNumber.Note.MigrationFailures(move.times())
+                            : AnnotatedStepNumber.Note.NONE;
             return Optional.of(
                     next(resource, "migrate_to", 0)
-                            .step(new StepNumber(call, note).encoded())
+                            .step(new AnnotatedStepNumber(call, note).encoded())
                             .rc(move.stage() == Stage.STRANDED ? 1 : 0, 0));
         }
         boolean hasAnswered = move.stage() == Stage.ARRIVED || move.stage() == Stage.REJECTED;
@@ -236,11 +236,11 @@ final class ScenarioCib {
     }
 
     private List<PastOperation> changeCheck(Resource resource, ScenarioCluster.ChangeCheck check) {
-        var note = new StepNumber.Note.ChangeCheck(check.times());
+        var note = new AnnotatedStepNumber.Note.ChangeCheck(check.times());
         PastOperation asked =
                 next(resource, "monitor", 0)
                         .recordedAs("asked")
-                        .step(new StepNumber(call, note).kept().encoded())
+                        .step(new AnnotatedStepNumber(call, note).kept().encoded())
                         .with(
                                 "op-digest",
                                 ParameterDigest.either(new TreeMap<>(resource.changed)).current());
@@ -250,7 +250,7 @@ final class ScenarioCib {
         if (code == null) return List.of(asked);
         PastOperation confirmation =
                 next(resource, "monitor", 30_001)
-                        .step(new StepNumber(call, note).encoded())
+                        .step(new AnnotatedStepNumber(call, note).encoded())
                         .rc(code, 0);
         return List.of(asked, code == 0 ? confirmation : confirmation.lastFailure());
     }

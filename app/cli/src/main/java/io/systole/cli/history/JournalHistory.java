@@ -6,10 +6,10 @@ import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedHistory;
-import io.systole.control.history.Movement;
 import io.systole.control.history.PastCibs;
 import io.systole.control.history.PastDecision;
 import io.systole.control.history.PastDecisions;
+import io.systole.control.history.PastResourceChange;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
 import io.systole.control.secret.Disclosure;
@@ -57,7 +57,7 @@ record JournalHistory(
     }
 
     @Override
-    public ExplainedHistory since(Instant from, Predicate<Movement> isMeant) {
+    public ExplainedHistory since(Instant from, Predicate<PastResourceChange> isMeant) {
         ClusterHistory history = read(cibs -> ClusterHistory.of(cibs, from, now()));
         var explained = new ArrayList<ExplainedDecision>();
         for (PastDecision decision : history.decisions()) {

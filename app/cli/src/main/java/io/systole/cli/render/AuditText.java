@@ -93,13 +93,13 @@ public final class AuditText {
         return found + (count == 1 ? ": " : ". At worst, ") + worst + ".";
     }
 
-    /// Returns how many unexpected outages (`surprises`) the policy `continuity` would prevent. Returns 0 if more
+    /// Returns how many unexpected outages the policy `continuity` would prevent. Returns 0 if more
     /// resources could not leave their host (`stays`) under it: outages may then be absent only because a drain stalls.
     private static int prevented(Audit audit) {
         if (count(audit, Policy.CONTINUITY, EventImpact::stays)
                 > count(audit, audit.policy(), EventImpact::stays)) return 0;
-        return count(audit, audit.policy(), EventImpact::surprises)
-                - count(audit, Policy.CONTINUITY, EventImpact::surprises);
+        return count(audit, audit.policy(), EventImpact::unexpectedOutages)
+                - count(audit, Policy.CONTINUITY, EventImpact::unexpectedOutages);
     }
 
     private static int count(Audit audit, Policy policy, Function<EventImpact, List<?>> items) {

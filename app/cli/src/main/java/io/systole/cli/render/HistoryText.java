@@ -3,12 +3,12 @@ package io.systole.cli.render;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
-import io.systole.control.history.ExplainedDecision.ExplainedMovement;
+import io.systole.control.history.ExplainedDecision.ExplainedChange;
 import io.systole.control.history.ExplainedHistory;
 import io.systole.control.history.FalseAlarm;
 import io.systole.control.history.FollowedDisks;
-import io.systole.control.history.Movement;
-import io.systole.control.history.Movement.Result;
+import io.systole.control.history.PastResourceChange;
+import io.systole.control.history.PastResourceChange.Result;
 import io.systole.control.output.Columns;
 import io.systole.control.trace.HostEvent;
 import io.systole.model.NodeName;
@@ -73,8 +73,8 @@ public record HistoryText(ZoneId zone) {
         for (HostEvent event : history.hosts())
             rows.add(new Row(event.number().orElse("-"), event.at(), sentence(event), ""));
         for (ExplainedDecision decision : history.decisions())
-            for (ExplainedMovement explained : decision.movements()) {
-                Movement movement = explained.movement();
+            for (ExplainedChange explained : decision.movements()) {
+                PastResourceChange movement = explained.movement();
                 // A recovery from a lost host is listed with its end time, so that it appears after
                 // the fencing of that host.
                 Instant at =
@@ -129,7 +129,7 @@ public record HistoryText(ZoneId zone) {
                         "%s at %s, by the policy %s%n"
                                 .formatted(
                                         decision.number(), time(decision.at()), decision.policy()));
-        for (ExplainedMovement movement : decision.movements()) {
+        for (ExplainedChange movement : decision.movements()) {
             text.append('\n').append(sentence(movement.movement())).append('\n');
             for (String reason : movement.because())
                 text.append("  because ").append(reason).append('\n');
@@ -152,7 +152,7 @@ public record HistoryText(ZoneId zone) {
                         .formatted(time(last.from()), time(last.until()), others));
     }
 
-    private static String sentence(Movement movement) {
+    private static String sentence(PastResourceChange movement) {
         String resource = movement.resource();
         String from = movement.from().map(NodeName::value).orElse("");
         String to = movement.to().map(NodeName::value).orElse("");
@@ -174,11 +174,11 @@ public record HistoryText(ZoneId zone) {
         // The next two phrases describe a movement that has failed or not finished, as in
         // "web[ stopped on xen1 and] could not [start on xen2]".
         String attempt =
-                movement.manner() == Movement.Manner.MIGRATED
+                movement.manner() == PastResourceChange.Manner.MIGRATED
                         ? "migrate from %s to %s".formatted(from, to)
                         : movement.manner().attempt() + " " + (to.isEmpty() ? from : to);
         String precedingStop =
-                movement.manner() == Movement.Manner.RESTARTED && !movement.isAfterLoss()
+                movement.manner() == PastResourceChange.Manner.RESTARTED && !movement.isAfterLoss()
                         ? " stopped on %s and".formatted(from)
                         : "";
         return switch (movement.result()) {
@@ -227,8 +227,8 @@ public record HistoryText(ZoneId zone) {
         return json;
     }
 
-    private static Map<String, Object> json(ExplainedMovement explained) {
-        Movement movement = explained.movement();
+    private static Map<String, Object> json(ExplainedChange explained) {
+        PastResourceChange movement = explained.movement();
         var json = new LinkedHashMap<String, Object>();
         json.put("resource", movement.resource());
         json.put("what", movement.manner());

@@ -22,8 +22,8 @@ import io.systole.control.report.HostPlatform;
 import io.systole.control.report.LoadReport;
 import io.systole.control.report.LoadReport.Amount;
 import io.systole.http.json.Json;
-import io.systole.model.StepNumber;
-import io.systole.model.StepNumber.Note;
+import io.systole.model.AnnotatedStepNumber;
+import io.systole.model.AnnotatedStepNumber.Note;
 import io.systole.pacemaker.journal.JournalReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -141,15 +141,16 @@ class PromisedRecordsTest extends SimulatedCommands {
 
     @Test
     void stepNumbersKeepTheirNotes() {
-        assertEquals(Note.NONE, StepNumber.noteIn(499_999));
-        assertEquals(new Note.MigrationFailures(3), StepNumber.noteIn(3_000_007));
-        assertEquals(new Note.MonitorRetry(2, 3, 5), StepNumber.noteInRecurring(224_000_007));
-        assertEquals(new Note.ArrivalCheck(20), StepNumber.noteIn(1_020_000_007));
-        assertEquals(new Note.ChangeCheck(2), StepNumber.noteIn(2_102_000_007));
-        assertEquals(new Note.CrashCheck(), StepNumber.noteInRecurring(961_000_007));
-        assertEquals(new Note.RepeatedProbe(), StepNumber.noteIn(2_120_000_007));
-        assertTrue(StepNumber.isKept(3_500_000));
-        assertFalse(StepNumber.isKept(3_499_999));
+        assertEquals(Note.NONE, AnnotatedStepNumber.noteIn(499_999));
+        assertEquals(new Note.MigrationFailures(3), AnnotatedStepNumber.noteIn(3_000_007));
+        assertEquals(
+                new Note.MonitorRetry(2, 3, 5), AnnotatedStepNumber.noteInRecurring(224_000_007));
+        assertEquals(new Note.ArrivalCheck(20), AnnotatedStepNumber.noteIn(1_020_000_007));
+        assertEquals(new Note.ChangeCheck(2), AnnotatedStepNumber.noteIn(2_102_000_007));
+        assertEquals(new Note.CrashCheck(), AnnotatedStepNumber.noteInRecurring(961_000_007));
+        assertEquals(new Note.RepeatedProbe(), AnnotatedStepNumber.noteIn(2_120_000_007));
+        assertTrue(AnnotatedStepNumber.isKept(3_500_000));
+        assertFalse(AnnotatedStepNumber.isKept(3_499_999));
     }
 
     @Test

@@ -14,7 +14,7 @@ import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.FalseAlarm;
 import io.systole.control.history.FollowedDisks;
-import io.systole.control.history.Movement;
+import io.systole.control.history.PastResourceChange;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.SchedulerNotice;
@@ -72,7 +72,7 @@ class PromisedNamesTest {
                     entry("history followedDisks", FollowedDisks.class),
                     entry("history gaps", ClusterHistory.Gap.class),
                     entry("history hosts", HostEvent.class),
-                    entry("history what", Movement.Manner.class),
+                    entry("history what", PastResourceChange.Manner.class),
                     entry("review", ReviewJson.class),
                     entry("simulate cause", ScorePart.Kind.class),
                     entry("simulate ground", InterruptionCause.class),

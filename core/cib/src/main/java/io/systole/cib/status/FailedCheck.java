@@ -1,10 +1,10 @@
 package io.systole.cib.status;
 
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
-import io.systole.model.StepNumber;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -69,7 +69,7 @@ public record FailedCheck(
     /// @param mask hides the secrets that an agent may quote
     public static Optional<FailedCheck> of(
             String resource, NodeName host, HistoryEntry entry, UnaryOperator<String> mask) {
-        if (!(entry.note() instanceof StepNumber.Note.ArrivalCheck)
+        if (!(entry.note() instanceof AnnotatedStepNumber.Note.ArrivalCheck)
                 || !entry.hasFailed()
                 || entry.exitCode() == ExitCode.NOT_RUNNING) return Optional.empty();
         // The agent puts the command before the output of the check; only the output is of

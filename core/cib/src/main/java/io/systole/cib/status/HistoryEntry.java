@@ -1,6 +1,7 @@
 package io.systole.cib.status;
 
 import io.systole.cib.document.Attributed;
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.ForeignText;
@@ -8,7 +9,6 @@ import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.OperationKey;
-import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class HistoryEntry implements Attributed {
     /// The number of the step in the transition graph, from the `transition-key`; 0 if there is none.
     private final long step;
 
-    private final StepNumber.Note note;
+    private final AnnotatedStepNumber.Note note;
     private final boolean isLastFailure;
     private final Optional<MigrationReport> report;
 
@@ -202,25 +202,25 @@ public final class HistoryEntry implements Attributed {
     }
 
     /// Returns the note for later plans that the scheduler has stored in the operation's step number. That number is all that
-    /// Pacemaker records for the scheduler; [StepNumber] has the encoding.
-    public StepNumber.Note note() {
+    /// Pacemaker records for the scheduler; [AnnotatedStepNumber] has the encoding.
+    public AnnotatedStepNumber.Note note() {
         return note;
     }
 
-    private StepNumber.Note readNote() {
-        if (interval.isRecurring()) return StepNumber.noteInRecurring(step);
+    private AnnotatedStepNumber.Note readNote() {
+        if (interval.isRecurring()) return AnnotatedStepNumber.noteInRecurring(step);
         // In files saved by earlier versions of `simulate`, the notes are attributes.
         if (isProbe() && attributes.containsKey("change-check"))
-            return new StepNumber.Note.ChangeCheck((int) number("change-check", 0));
+            return new AnnotatedStepNumber.Note.ChangeCheck((int) number("change-check", 0));
         if (attributes.containsKey("migration-check"))
-            return new StepNumber.Note.ArrivalCheck((int) number("migration-check", 0));
-        return StepNumber.noteIn(step);
+            return new AnnotatedStepNumber.Note.ArrivalCheck((int) number("migration-check", 0));
+        return AnnotatedStepNumber.noteIn(step);
     }
 
     /// Whether the operation ran after a *kept change*, and before the resource's next start. That is a change of parameters which
     /// `on-change=keep` has applied without a restart.
     public boolean isAfterKeptChange() {
-        return StepNumber.isKept(step) || attributes.containsKey("change-kept");
+        return AnnotatedStepNumber.isKept(step) || attributes.containsKey("change-kept");
     }
 
     public Optional<TransitionKey> transitionKey() {

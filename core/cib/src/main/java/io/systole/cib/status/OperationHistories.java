@@ -3,10 +3,10 @@ package io.systole.cib.status;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.document.Element;
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
-import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -78,7 +78,7 @@ public final class OperationHistories {
         return entry.status() == ExecutionStatus.DONE.code()
                 && (entry.exitCode() == ExitCode.OK
                         || (entry.exitCode() == ExitCode.NOT_RUNNING && entry.isProbe()))
-                && !(entry.note() instanceof StepNumber.Note.MigrationFailures);
+                && !(entry.note() instanceof AnnotatedStepNumber.Note.MigrationFailures);
     }
 
     /// Whether neither a migration nor a failure is recorded. That holds for most resources, and saves a scan of all nodes.

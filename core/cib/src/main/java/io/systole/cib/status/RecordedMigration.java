@@ -1,8 +1,8 @@
 package io.systole.cib.status;
 
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
-import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import java.util.Optional;
 
@@ -39,7 +39,7 @@ public record RecordedMigration(
     /// Whether the policy `continuity` has planned the migration, as a note in its step number shows. The cluster option
     /// `scheduling-policy` doesn't prove that, because Pacemaker's scheduler ignores the option.
     public boolean isPlannedByContinuity() {
-        return entry.note() instanceof StepNumber.Note.MigrationFailures;
+        return entry.note() instanceof AnnotatedStepNumber.Note.MigrationFailures;
     }
 
     public String transitionKey() {

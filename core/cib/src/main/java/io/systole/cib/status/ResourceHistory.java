@@ -3,9 +3,9 @@ package io.systole.cib.status;
 import io.systole.cib.document.Attributed;
 import io.systole.cib.document.Element;
 import io.systole.model.AgentName;
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
-import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,7 @@ public record ResourceHistory(Map<String, String> attributes, List<HistoryEntry>
                 && only.expectedExitCode() == ExitCode.NOT_RUNNING
                 && only.status() == ExecutionStatus.DONE.code()
                 && only.isProbe()
-                && only.note() instanceof StepNumber.Note.None
+                && only.note() instanceof AnnotatedStepNumber.Note.None
                 && !only.isLastFailure()
                 && !only.id().isEmpty();
     }

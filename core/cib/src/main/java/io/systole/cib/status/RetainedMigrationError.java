@@ -1,7 +1,7 @@
 package io.systole.cib.status;
 
 import io.systole.cib.document.Element;
-import io.systole.model.StepNumber;
+import io.systole.model.AnnotatedStepNumber;
 import java.util.Optional;
 
 /// Looks up the error of a failed migration after its history entry is gone. The entry is deleted when the backoff ends, so
@@ -29,7 +29,7 @@ public final class RetainedMigrationError {
         return found;
     }
 
-    /// Whether the probe that followed the migration is still recorded. The probe is recognized by the note in its [StepNumber],
+    /// Whether the probe that followed the migration is still recorded. The probe is recognized by the note in its [AnnotatedStepNumber],
     /// which equals the migration's note: the number of failures in a row. Returns false for a key that [#key] has not made.
     public static boolean isValid(String key, OperationHistories histories) {
         String[] parts = key.split(">", 3);
@@ -37,7 +37,8 @@ public final class RetainedMigrationError {
         var failed = TransitionKey.parse(parts[2]);
         return failed.isPresent()
                 && histories.entries(parts[1], parts[0]).stream()
-                        .filter(it -> it.note().equals(StepNumber.noteIn(failed.get().action())))
+                        .filter(it ->
+                                it.note().equals(AnnotatedStepNumber.noteIn(failed.get().action())))
                         .filter(HistoryEntry::isProbe)
                         .flatMap(it -> it.transitionKey().stream())
                         .anyMatch(it -> follows(it, failed.get()));

@@ -3,7 +3,7 @@ package io.systole.cib.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.model.StepNumber.Note;
+import io.systole.model.AnnotatedStepNumber.Note;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -1,8 +1,8 @@
 package io.systole.control.diagnosis;
 
 import io.systole.control.status.NextStep;
+import io.systole.model.AnnotatedStepNumber.Note.MonitorRetry;
 import io.systole.model.NameList;
-import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.scheduler.observe.UnconfirmedFailureState;
 import java.time.Duration;
 import java.time.Instant;

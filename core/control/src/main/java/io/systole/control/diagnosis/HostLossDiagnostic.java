@@ -98,7 +98,7 @@ final class HostLossDiagnostic {
                 // A surprise is an outage that an administrator would not expect. Without `to`, the
                 // resource does not start again.
                 List<String> resources =
-                        impact.surprises().stream()
+                        impact.unexpectedOutages().stream()
                                 .filter(outage -> outage.to().isEmpty())
                                 .map(Outage::resource)
                                 .toList();

@@ -26,7 +26,7 @@ final class DecisionDraft {
     /// For each resource that this transition starts, since when it was down.
     private final Map<String, Downtime> downs = new HashMap<>();
 
-    /// @param decision the decision, still without its [Movement]s
+    /// @param decision the decision, still without its [PastResourceChange]s
     DecisionDraft(PastDecision decision) {
         this.decision = decision;
     }
@@ -60,10 +60,10 @@ final class DecisionDraft {
     ///
     /// @param reports what `systoled` has reported about the migrations, by transition key
     PastDecision decision(Map<String, MigrationReport> reports) {
-        var movements = new ArrayList<Movement>();
+        var movements = new ArrayList<PastResourceChange>();
         operations.forEach((resource, ofResource) ->
                 movements.addAll(
-                        MovementFinder.of(
+                        PastResourceChangeFinder.of(
                                 resource,
                                 ofResource.values().stream()
                                         .map(it -> it.with(reports))
@@ -78,7 +78,9 @@ final class DecisionDraft {
                         .map(movement::after)
                         .orElse(movement)
                         .withoutSecrets(decision.before()));
-        movements.sort(Comparator.comparing(Movement::began).thenComparing(Movement::resource));
+        movements.sort(
+                Comparator.comparing(PastResourceChange::began)
+                        .thenComparing(PastResourceChange::resource));
         return decision.with(movements);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// A past decision of the scheduler with the reasons for each movement, as `systole history` shows it. A [Movement] is what
+/// A past decision of the scheduler with the reasons for each movement, as `systole history` shows it. A [PastResourceChange] is what
 /// the decision did to one resource, such as a migration, a start or a stop.
 ///
 /// @param number        the version of the first CIB that shows the decision
@@ -24,7 +24,7 @@ public record ExplainedDecision(
         String number,
         Instant at,
         Policy policy,
-        List<ExplainedMovement> movements,
+        List<ExplainedChange> movements,
         List<String> configuration) {
     public ExplainedDecision {
         movements = List.copyOf(movements);
@@ -44,7 +44,7 @@ public record ExplainedDecision(
         var movements =
                 decision.movements().stream()
                         .map(movement ->
-                                new ExplainedMovement(
+                                new ExplainedChange(
                                         movement,
                                         because(
                                                 decision,
@@ -64,7 +64,7 @@ public record ExplainedDecision(
     ///
     /// @param reasons one for each instance of the resource. Of several, the one for the movement's host is used
     private static List<String> because(
-            PastDecision decision, Movement movement, List<Why> reasons) {
+            PastDecision decision, PastResourceChange movement, List<Why> reasons) {
         Stream<String> operatorReason =
                 decision.reason(movement).map("it was requested: "::concat).stream();
         Stream<String> schedulerCauses =
@@ -92,8 +92,8 @@ public record ExplainedDecision(
     }
 
     /// @param because sentences, each the reason of the one before
-    public record ExplainedMovement(Movement movement, List<String> because) {
-        public ExplainedMovement {
+    public record ExplainedChange(PastResourceChange movement, List<String> because) {
+        public ExplainedChange {
             because = List.copyOf(because);
         }
     }

@@ -19,14 +19,18 @@ import java.util.Optional;
 /// @param before    the CIB on which the transition was decided
 /// @param previous  the CIB on which the previous decision was made, or the first one that was read
 public record PastDecision(
-        String number, Instant at, Element before, Element previous, List<Movement> movements) {
+        String number,
+        Instant at,
+        Element before,
+        Element previous,
+        List<PastResourceChange> movements) {
     public PastDecision {
         movements = List.copyOf(movements);
     }
 
     /// Returns the reason that an operator gave for the drain, or for the request, that has led to a movement. A resource
     /// keeps its reason after the request, so that reason counts only if it is new since the previous decision.
-    public Optional<String> reason(Movement movement) {
+    public Optional<String> reason(PastResourceChange movement) {
         Optional<String> ofRequest = ResourceSettings.reason(before, movement.resource());
         boolean isNew = !ofRequest.equals(ResourceSettings.reason(previous, movement.resource()));
         return movement.from()
@@ -37,11 +41,11 @@ public record PastDecision(
 
     /// Returns the event that has caused a movement, if a comparison of the CIBs shows it, such as a host that has joined.
     /// The scheduler can't find such a cause, because it sees only one CIB.
-    Optional<String> occasion(Movement movement) {
+    Optional<String> occasion(PastResourceChange movement) {
         if (movement.isAfterLoss()) return movement.from().map(host -> host + " went down");
         // A resource that is stopped on request would have stopped without a drain, too.
         if (TargetRole.isStopped(before, movement.resource())) return Optional.empty();
-        if (movement.manner() != Movement.Manner.STARTED)
+        if (movement.manner() != PastResourceChange.Manner.STARTED)
             return movement.from()
                     .filter(host -> Drain.isOn(before, host))
                     .map(host -> host + " is drained");
@@ -58,7 +62,7 @@ public record PastDecision(
         return Optional.empty();
     }
 
-    public PastDecision with(List<Movement> otherMovements) {
+    public PastDecision with(List<PastResourceChange> otherMovements) {
         return new PastDecision(number, at, before, previous, otherMovements);
     }
 }

@@ -26,7 +26,7 @@ public interface PastDecisions {
     Reported<List<PastFencing>> fencings();
 
     /// Returns the history since `from`, with only the movements that match.
-    ExplainedHistory since(Instant from, Predicate<Movement> filter);
+    ExplainedHistory since(Instant from, Predicate<PastResourceChange> filter);
 
     /// Returns the decisions with this number, which is the version of the CIB in which they first showed.
     List<ExplainedDecision> find(String number);
@@ -72,8 +72,8 @@ public interface PastDecisions {
         var recoveries =
                 decisions.stream()
                         .flatMap(it -> it.movements().stream())
-                        .map(ExplainedDecision.ExplainedMovement::movement)
-                        .filter(Movement::isAfterLoss)
+                        .map(ExplainedDecision.ExplainedChange::movement)
+                        .filter(PastResourceChange::isAfterLoss)
                         .toList();
         // Only a recovery after the loss of a host is caused by a host event.
         if (!decisions.isEmpty() && recoveries.isEmpty()) return List.of();

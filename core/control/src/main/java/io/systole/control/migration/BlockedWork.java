@@ -10,9 +10,9 @@ import io.systole.cib.status.RecordedMigration;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.control.edit.CibValues;
 import io.systole.control.view.Snapshot;
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
-import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.observe.PrimitiveState;
@@ -228,7 +228,7 @@ final class BlockedWork {
     /// The first run of an ordinary monitor may be pending for the whole of its `start-delay`, and nothing waits for it.
     private static boolean isAwaited(HistoryEntry pending) {
         return pending.interval().isRecurring()
-                ? pending.note() instanceof StepNumber.Note.MonitorRetry
+                ? pending.note() instanceof AnnotatedStepNumber.Note.MonitorRetry
                 : !pending.task().equals(Task.MIGRATE_TO);
     }
 }

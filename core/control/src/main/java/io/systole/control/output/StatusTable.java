@@ -88,10 +88,10 @@ public final class StatusTable {
         status.failures().forEach(failure -> lines.add(failure.sentence()));
         EditedDefinitions.reminder(view.document()).ifPresent(lines::add);
         ResourceRelease.reminder(view.document()).ifPresent(lines::add);
-        // Each member of a group repeats the pins (`wishes`) of the group.
+        // Each member of a group repeats the pins of the group.
         status.resources().stream()
                 .flatMap(resource ->
-                        resource.wishes().stream()
+                        resource.pins().stream()
                                 .map(pin ->
                                         pin.describe(resource.group().orElse(resource.id()))
                                                 + remarkIfOffItsPin(resource, pin)))

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 /// @param memory in MB, if the configuration shows it
 /// @param since  since when it is on its host, as far as the cluster remembers
 /// @param group  the group or clone that it is part of
-/// @param wishes its pins: the host to which it is pinned, and those that it avoids
+/// @param pins the host to which it is pinned, and those that it avoids
 /// @param note   a detail of its state, as a clause
 /// @param changedSinceStart the resource kept running when its parameters were changed, and has not been started since
 /// @param twiceOn the hosts on which it runs at once, although only one copy may
@@ -36,7 +36,7 @@ public record PlacedResource(
         Optional<Instant> since,
         Optional<String> group,
         Optional<Migration> migration,
-        List<PlacementPin> wishes,
+        List<PlacementPin> pins,
         Optional<String> note,
         boolean changedSinceStart,
         List<NodeName> twiceOn,

@@ -6,8 +6,8 @@ import io.systole.cib.status.OperationHistories;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.CibValues;
 import io.systole.control.facts.PublishedFacts;
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.NodeName;
-import io.systole.model.StepNumber;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -93,7 +93,7 @@ public final class ResourceTraces {
 
     /// Returns whether the agent does not look for the guest that runs: it has changed parameters, or lacks the definition.
     private static boolean mayMiss(PastOperation monitor, Element document) {
-        return monitor.entry().note() instanceof StepNumber.Note.ChangeCheck
+        return monitor.entry().note() instanceof AnnotatedStepNumber.Note.ChangeCheck
                 || HostFact.parse(PublishedFacts.of(document, monitor.host())).stream()
                         .anyMatch(it ->
                                 it instanceof HostFact.Unfit(var vm, var defect, _)

@@ -113,7 +113,7 @@ class WhatHappenedTest {
                 .toList();
     }
 
-    private List<Movement> movements() {
+    private List<PastResourceChange> movements() {
         return ClusterHistory.of(entries).decisions().stream()
                 .flatMap(it -> it.movements().stream())
                 .toList();
@@ -146,7 +146,7 @@ class WhatHappenedTest {
                 List.of(Kind.LOST, Kind.FENCED), hosts().stream().map(HostEvent::what).toList());
         assertEquals(NOON.plusSeconds(112), hosts().getFirst().at());
         assertEquals(
-                new Movement.Result.Failed("xen1 went down", Duration.ofSeconds(12)),
+                new PastResourceChange.Result.Failed("xen1 went down", Duration.ofSeconds(12)),
                 movements().getFirst().result());
         assertEquals(Optional.of(Duration.ofSeconds(22)), movements().getLast().down());
         assertEquals(
@@ -259,8 +259,8 @@ class WhatHappenedTest {
         result(1, "monitor", 7);
         result(1, "stop", 0);
         assertEquals(
-                List.of(new Movement.Result.Done(Duration.ofSeconds(3))),
-                movements().stream().map(Movement::result).toList());
+                List.of(new PastResourceChange.Result.Done(Duration.ofSeconds(3))),
+                movements().stream().map(PastResourceChange::result).toList());
     }
 
     @Test
@@ -378,8 +378,8 @@ class WhatHappenedTest {
         result(2, "start", 0, 7);
         entries.remove(1);
         assertEquals(
-                List.of(Movement.Manner.RESTARTED),
-                movements().stream().map(Movement::manner).toList());
+                List.of(PastResourceChange.Manner.RESTARTED),
+                movements().stream().map(PastResourceChange::manner).toList());
         assertEquals(Optional.of(Duration.ofSeconds(2)), movements().getFirst().down());
     }
 }

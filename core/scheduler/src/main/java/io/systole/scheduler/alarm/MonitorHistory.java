@@ -2,10 +2,10 @@ package io.systole.scheduler.alarm;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
+import io.systole.model.AnnotatedStepNumber.Note;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.Interval;
-import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.systole.scheduler.alarm;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.AnnotatedStepNumber.Note;
 import io.systole.model.Interval;
-import io.systole.model.StepNumber.Note;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import java.time.Duration;

@@ -2,12 +2,12 @@ package io.systole.scheduler.alarm;
 
 import io.systole.cib.config.OperationDefinition;
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.AnnotatedStepNumber.Note.MonitorRetry;
 import io.systole.model.Behavior;
 import io.systole.model.ExitCode;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.Role;
-import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
 import io.systole.scheduler.alarm.UnconfirmedFailure.Stage;
 import io.systole.scheduler.inventory.InventoryBuilder;

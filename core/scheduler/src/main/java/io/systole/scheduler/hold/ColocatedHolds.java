@@ -26,11 +26,11 @@ import java.util.stream.Stream;
 
 /// Extends each hold to the resources that run on the same node and must stay together with the held one.
 record ColocatedHolds(RunningResources running) {
-    /// Extends the holds among the fixed placements (`pins`) that this round has found.
+    /// Extends the holds among the fixed placements that this round has found.
     /// This is one of the phases of [HoldPlanner].
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         return new PlanRestrictions(
-                new ColocatedHolds(review.running()).addTo(found.pins()), found.bans());
+                new ColocatedHolds(review.running()).addTo(found.fixedPlacements()), found.bans());
     }
 
     /// Returns the placements, plus holds for the companions of each held resource, and for their companions in turn. The

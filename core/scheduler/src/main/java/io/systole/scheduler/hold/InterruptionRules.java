@@ -12,17 +12,17 @@ final class InterruptionRules {
     private InterruptionRules() {}
 
     /// Returns the restrictions that were `found` so far for the next round, together with those that prevent the
-    /// interruptions of the reviewed plan. `pins` are the fixed placements.
+    /// interruptions of the reviewed plan.
     static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var rules = rules(review);
-        var placements = new ArrayList<>(found.pins());
+        var placements = new ArrayList<>(found.fixedPlacements());
         var bans = new ArrayList<>(found.bans());
         for (Interruption interruption : review.analysis().interruptions())
             rules.stream()
                     .flatMap(rule -> rule.prevent(interruption).stream())
                     .findFirst()
                     .ifPresent(restrictions -> {
-                        placements.addAll(restrictions.pins());
+                        placements.addAll(restrictions.fixedPlacements());
                         bans.addAll(restrictions.bans());
                     });
         return new PlanRestrictions(placements, bans);

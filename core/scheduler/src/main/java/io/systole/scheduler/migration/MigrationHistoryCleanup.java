@@ -2,7 +2,7 @@ package io.systole.scheduler.migration;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
-import io.systole.model.StepNumber.Note;
+import io.systole.model.AnnotatedStepNumber.Note;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;

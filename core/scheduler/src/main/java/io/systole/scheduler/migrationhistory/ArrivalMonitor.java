@@ -1,8 +1,8 @@
 package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.AnnotatedStepNumber.Note;
 import io.systole.model.LenientParser;
-import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.Optional;
 /// | `on-migration-check-fail` | `alert` | `alert`: the failure is reported and nothing is stopped; `restart`: the resource is recovered |
 ///
 /// The operation is a `monitor` with the meta-attribute `migration_check`. Its result is distinguished from that of a probe by
-/// the step number ([StepNumber]). The result "not running" counts like that of any other monitor.
+/// the step number ([AnnotatedStepNumber]). The result "not running" counts like that of any other monitor.
 ///
 /// The monitor also runs if no arrival was recorded, but probes find the resource on the target and not on the source. The probes
 /// give the same answers if a failed migration has left a paused domain on the target, and the guest then died on the source.

@@ -2,8 +2,8 @@ package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
+import io.systole.model.AnnotatedStepNumber.Note;
 import io.systole.model.ExitCode;
-import io.systole.model.StepNumber.Note;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.List;
 

@@ -3,8 +3,8 @@ package io.systole.scheduler.migrationhistory;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
 import io.systole.cib.status.OperationHistories;
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.ExecutionStatus;
-import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +105,8 @@ public final class FailedProbe {
     /// found a paused domain that a failed migration has left.
     private static boolean runsOn(List<HistoryEntry> entries) {
         return latestResult(entries)
-                .filter(it -> runs(it) && !(it.note() instanceof StepNumber.Note.RepeatedProbe))
+                .filter(it ->
+                        runs(it) && !(it.note() instanceof AnnotatedStepNumber.Note.RepeatedProbe))
                 .isPresent();
     }
 

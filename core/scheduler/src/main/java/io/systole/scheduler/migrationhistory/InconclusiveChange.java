@@ -2,11 +2,11 @@ package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
+import io.systole.model.AnnotatedStepNumber.Note;
 import io.systole.model.Behavior;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.Interval;
-import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;

@@ -1,7 +1,7 @@
 package io.systole.scheduler.need;
 
+import io.systole.model.AnnotatedStepNumber.Note.MonitorRetry;
 import io.systole.model.Behavior;
-import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
 import io.systole.scheduler.alarm.StorageAnswer;
 import io.systole.scheduler.alarm.StorageAnswer.Kind;

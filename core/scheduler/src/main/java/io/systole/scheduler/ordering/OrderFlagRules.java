@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 /// members and clone instances. [RequirementPropagation] calls it for each relation.
 ///
 /// `first` is the relation's earlier action, and `then` the later one. This class selects the pairs of actions that a flag
-/// concerns, and [PairRules] has its effect on one pair. The rules and their sequence are Pacemaker's.
+/// concerns, and [OrderFlagEffects] has its effect on one pair. The rules and their sequence are Pacemaker's.
 ///
 /// A *relation* is an order between two existing actions. `PULLS_` flags carry "required" or "not live" from one action to
 /// the other, `GATE` flags carry "can't run", and `SHOWS_` flags only put an action into the graph. Two clones are
@@ -73,7 +73,7 @@ final class OrderFlagRules {
     private final Consumer<Action> update;
 
     private final InterleavedOrders interleaving;
-    private final PairRules rules;
+    private final OrderFlagEffects rules;
 
     OrderFlagRules(
             PlanDraft draft,
@@ -87,7 +87,7 @@ final class OrderFlagRules {
         this.calculator = calculator;
         this.update = update;
         this.interleaving = new InterleavedOrders(draft, situation, assignment);
-        this.rules = new PairRules(situation, assignment);
+        this.rules = new OrderFlagEffects(situation, assignment);
     }
 
     /// Applies all flags of the relation, and returns which of its actions have changed.

@@ -1,9 +1,9 @@
 package io.systole.scheduler.probe;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.Behavior;
 import io.systole.model.Role;
-import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
@@ -155,7 +155,7 @@ final class UnseenArrivals {
                 .filter(it -> outlivesAgent || hasOnlyMonitored(it))
                 .filter(it -> active.isEmpty() || active.contains(it.node()))
                 .flatMap(it -> it.entries().stream())
-                .filter(it -> !(it.note() instanceof StepNumber.Note.RepeatedProbe))
+                .filter(it -> !(it.note() instanceof AnnotatedStepNumber.Note.RepeatedProbe))
                 .mapToLong(HistoryEntry::lastChange)
                 .max()
                 .orElse(0);

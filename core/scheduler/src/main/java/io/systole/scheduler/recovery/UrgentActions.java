@@ -1,8 +1,8 @@
 package io.systole.scheduler.recovery;
 
+import io.systole.model.AnnotatedStepNumber.Note.CrashCheck;
+import io.systole.model.AnnotatedStepNumber.Note.MonitorRetry;
 import io.systole.model.Role;
-import io.systole.model.StepNumber.Note.CrashCheck;
-import io.systole.model.StepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ChangeMonitor;

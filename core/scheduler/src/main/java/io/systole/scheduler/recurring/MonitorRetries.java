@@ -1,7 +1,7 @@
 package io.systole.scheduler.recurring;
 
-import io.systole.model.StepNumber.Note.CrashCheck;
-import io.systole.model.StepNumber.Note.MonitorRetry;
+import io.systole.model.AnnotatedStepNumber.Note.CrashCheck;
+import io.systole.model.AnnotatedStepNumber.Note.MonitorRetry;
 import io.systole.model.Task;
 import io.systole.scheduler.alarm.SuspectedCrash;
 import io.systole.scheduler.alarm.UnconfirmedFailure;

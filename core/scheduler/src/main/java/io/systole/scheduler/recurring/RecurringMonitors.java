@@ -4,11 +4,11 @@ import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.cib.config.OperationDefinition;
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.Behavior;
 import io.systole.model.ExitCode;
 import io.systole.model.Interval;
 import io.systole.model.Role;
-import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
@@ -199,7 +199,9 @@ public final class RecurringMonitors {
                                         .limit(1))
                         .anyMatch(it ->
                                 it.isLastFailure()
-                                        && it.note() instanceof StepNumber.Note.MonitorRetry retry
+                                        && it.note()
+                                                instanceof
+                                                AnnotatedStepNumber.Note.MonitorRetry retry
                                         && retry.question() > 0);
     }
 

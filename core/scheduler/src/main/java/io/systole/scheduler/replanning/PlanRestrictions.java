@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 /// The restrictions that one round of replanning adds for the next plan.
 ///
-/// @param pins the holds and directed moves; unrelated to the location constraints of `systole pin`
-public record PlanRestrictions(List<FixedPlacement> pins, List<Holds.Ban> bans) {
+/// @param fixedPlacements the holds and directed moves
+public record PlanRestrictions(List<FixedPlacement> fixedPlacements, List<Holds.Ban> bans) {
     public static final PlanRestrictions NONE = new PlanRestrictions(List.of(), List.of());
 
     public static PlanRestrictions by(FixedPlacement fixed) {
@@ -21,14 +21,16 @@ public record PlanRestrictions(List<FixedPlacement> pins, List<Holds.Ban> bans) 
 
     public PlanRestrictions withFixedPlacements(List<? extends FixedPlacement> more) {
         return new PlanRestrictions(
-                Stream.<FixedPlacement>concat(pins.stream(), more.stream()).toList(), bans);
+                Stream.<FixedPlacement>concat(fixedPlacements.stream(), more.stream()).toList(),
+                bans);
     }
 
     public PlanRestrictions withBans(List<Holds.Ban> more) {
-        return new PlanRestrictions(pins, Stream.concat(bans.stream(), more.stream()).toList());
+        return new PlanRestrictions(
+                fixedPlacements, Stream.concat(bans.stream(), more.stream()).toList());
     }
 
     public Holds addedTo(Holds holds) {
-        return holds.with(pins, bans);
+        return holds.with(fixedPlacements, bans);
     }
 }

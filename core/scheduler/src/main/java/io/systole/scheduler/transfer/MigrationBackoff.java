@@ -4,7 +4,7 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.cib.status.RetainedMigrationError;
-import io.systole.model.StepNumber.Note;
+import io.systole.model.AnnotatedStepNumber.Note;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
@@ -19,7 +19,7 @@ import java.util.Optional;
 /// Decides how long a target is avoided after live migrations to it have failed, separately for each resource and
 /// target.
 ///
-/// The number of failures in a row is encoded in step numbers ([StepNumber]), and so is kept in the history. The entries
+/// The number of failures in a row is encoded in step numbers ([AnnotatedStepNumber]), and so is kept in the history. The entries
 /// of the migration carry it, and so does the probe that follows on the target, because the probe's entry remains when
 /// another target is tried. A failed operation without the number counts as one failure. An attempt does not count if `systoled`
 /// has aborted it, for other work or on request.

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// Simulates the drain, the loss and the return of each host, and finds the unexpected interruptions and their fixes. Used by
 /// `systole audit` and `systole doctor`.
 ///
-/// A *trial* is one simulated event on one host, and its result is an [EventImpact]. Its *surprises* are the outages that an
+/// A *trial* is one simulated event on one host, and its result is an [EventImpact]. Its *unexpected outages* are those that an
 /// administrator would not expect. The effects of all trials are grouped by their root cause into *findings*.
 ///
 /// @param policy   the policy in force
@@ -124,7 +124,8 @@ public record Audit(
         boolean mayDiffer =
                 switch (other.event()) {
                     case DRAINED -> inForce == Policy.CONTINUITY || !other.outages().isEmpty();
-                    case LOST -> inForce == Policy.CONTINUITY || !other.surprises().isEmpty();
+                    case LOST ->
+                            inForce == Policy.CONTINUITY || !other.unexpectedOutages().isEmpty();
                     case RETURNED -> !other.outages().isEmpty();
                 };
         return mayDiffer
@@ -140,7 +141,7 @@ public record Audit(
 
     /// Returns the unexpected outages of an event for which a fix was found.
     public List<Outage> avoidable(EventImpact impact) {
-        return impact.surprises().stream()
+        return impact.unexpectedOutages().stream()
                 .filter(outage ->
                         findings.stream()
                                 .anyMatch(it ->
@@ -187,7 +188,7 @@ public record Audit(
             EventImpact impact,
             HashMap<String, String> groupByMember,
             LinkedHashMap<Origin, List<AffectedResource>> affected) {
-        for (Outage it : impact.surprises()) {
+        for (Outage it : impact.unexpectedOutages()) {
             String name = InstanceName.base(it.resource());
             boolean isDown = it.to().isEmpty();
             String root = InstanceName.base(it.root().resource());

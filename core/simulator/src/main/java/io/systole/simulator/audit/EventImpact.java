@@ -15,7 +15,7 @@ import java.util.List;
 /// The simulated impact of the drain, loss or return of one host under one policy.
 ///
 /// @param outages     all interruptions, except for those that happen without the event too
-/// @param surprises   the outages that an administrator would not expect, because they are on other hosts, are permanent, or
+/// @param unexpectedOutages   the outages that an administrator would not expect, because they are on other hosts, are permanent, or
 ///                    hit a resource that can migrate live
 /// @param stays       resources that would stay on a host that is drained
 /// @param unpromoted  promotable resources that would be left without a promoted instance
@@ -25,7 +25,7 @@ public record EventImpact(
         HostScenario event,
         Policy policy,
         List<Outage> outages,
-        List<Outage> surprises,
+        List<Outage> unexpectedOutages,
         List<HeldResource> stays,
         List<Unpromoted> unpromoted,
         List<MemoryShortfall> overfills) {
@@ -46,13 +46,13 @@ public record EventImpact(
 
     public EventImpact {
         outages = List.copyOf(outages);
-        surprises = List.copyOf(surprises);
+        unexpectedOutages = List.copyOf(unexpectedOutages);
         stays = List.copyOf(stays);
         unpromoted = List.copyOf(unpromoted);
     }
 
     EventImpact under(Policy other) {
         return new EventImpact(
-                host, event, other, outages, surprises, stays, unpromoted, overfills);
+                host, event, other, outages, unexpectedOutages, stays, unpromoted, overfills);
     }
 }

@@ -215,11 +215,11 @@ class AuditTest {
         for (AuditFinding finding : Audit.of(cib, PRESENT, ONE_BY_ONE).findings())
             for (AuditFinding.Tried tried : finding.remedy().stream().toList()) {
                 int before =
-                        surprises(
+                        unexpectedOutages(
                                 finding,
                                 host -> events.simulate(host, finding.event(), Policy.PACEMAKER));
                 int after =
-                        surprises(
+                        unexpectedOutages(
                                 finding,
                                 host -> {
                                     var changed =
@@ -237,10 +237,11 @@ class AuditTest {
             }
     }
 
-    private static int surprises(AuditFinding finding, Function<NodeName, EventImpact> simulate) {
+    private static int unexpectedOutages(
+            AuditFinding finding, Function<NodeName, EventImpact> simulate) {
         return finding.hosts().stream()
                 .map(simulate)
-                .mapToInt(trial -> trial.surprises().size())
+                .mapToInt(trial -> trial.unexpectedOutages().size())
                 .sum();
     }
 }

@@ -4,14 +4,14 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
-import io.systole.control.history.ExplainedDecision.ExplainedMovement;
+import io.systole.control.history.ExplainedDecision.ExplainedChange;
 import io.systole.control.history.ExplainedHistory;
 import io.systole.control.history.FalseAlarm;
 import io.systole.control.history.FollowedDisks;
-import io.systole.control.history.Movement;
-import io.systole.control.history.Movement.Manner;
-import io.systole.control.history.Movement.Result;
 import io.systole.control.history.PastDecisions;
+import io.systole.control.history.PastResourceChange;
+import io.systole.control.history.PastResourceChange.Manner;
+import io.systole.control.history.PastResourceChange.Result;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
 import io.systole.control.secret.Disclosure;
@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 
 /// Reads the past decisions of a remote cluster from its API, page by page.
 ///
-/// A page lists decisions without their reasons, so each decision of interest is then fetched by its number. A [Movement]
+/// A page lists decisions without their reasons, so each decision of interest is then fetched by its number. A [PastResourceChange]
 /// is what a decision did to one resource, such as a migration or a restart.
 record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disclosure)
         implements PastDecisions {
@@ -56,7 +56,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
     }
 
     @Override
-    public ExplainedHistory since(Instant from, Predicate<Movement> isWanted) {
+    public ExplainedHistory since(Instant from, Predicate<PastResourceChange> isWanted) {
         // These are sets, because the pages overlap.
         var numbers = new LinkedHashSet<String>();
         Set<HostEvent> hosts = new LinkedHashSet<>();
@@ -113,7 +113,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
     }
 
     private static ExplainedDecision withWantedMovements(
-            Predicate<Movement> isWanted, ExplainedDecision decision) {
+            Predicate<PastResourceChange> isWanted, ExplainedDecision decision) {
         return new ExplainedDecision(
                 decision.number(),
                 decision.at(),
@@ -155,7 +155,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
             List<String> configuration) {
         ExplainedDecision decision() {
             var movements =
-                    moves.stream().map(it -> new ExplainedMovement(it.movement(), it.because()));
+                    moves.stream().map(it -> new ExplainedChange(it.movement(), it.because()));
             return new ExplainedDecision(number, at, policy, movements.toList(), configuration);
         }
     }
@@ -172,9 +172,10 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
             boolean afterLoss,
             OptionalLong pauseMillis,
             List<String> because) {
-        Movement movement() {
+        PastResourceChange movement() {
             var downtime = down.stream().mapToObj(Duration::ofSeconds).findFirst();
-            return new Movement(resource, how, from, to, began, result(), downtime, afterLoss);
+            return new PastResourceChange(
+                    resource, how, from, to, began, result(), downtime, afterLoss);
         }
 
         private Result result() {

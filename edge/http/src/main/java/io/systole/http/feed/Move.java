@@ -1,8 +1,8 @@
 package io.systole.http.feed;
 
-import io.systole.control.history.Movement;
-import io.systole.control.history.Movement.Manner;
-import io.systole.control.history.Movement.Result;
+import io.systole.control.history.PastResourceChange;
+import io.systole.control.history.PastResourceChange.Manner;
+import io.systole.control.history.PastResourceChange.Result;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +31,8 @@ public record Move(
         boolean afterLoss,
         Optional<Long> pauseMillis) {
 
-    public static Move of(Movement movement, String decision, Optional<List<String>> because) {
+    public static Move of(
+            PastResourceChange movement, String decision, Optional<List<String>> because) {
         return new Move(
                 movement.resource(),
                 movement.manner(),

@@ -1,8 +1,10 @@
 package io.systole.http.json;
 
+import io.systole.control.status.PlacedResource;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.io.StringWriter;
+import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -99,6 +101,13 @@ public final class Json {
                 : it instanceof Map || it instanceof Collection;
     }
 
+    /// Returns a component's name in JSON. It is the name in Java, unless the API has promised another.
+    static String name(RecordComponent part) {
+        return part.getDeclaringRecord() == PlacedResource.class && part.getName().equals("pins")
+                ? "wishes"
+                : part.getName();
+    }
+
     public static Map<String, Object> members(Record whole) {
         var members = new LinkedHashMap<String, Object>();
         for (var part : whole.getClass().getRecordComponents()) {
@@ -106,7 +115,7 @@ public final class Json {
             var accessor = part.getAccessor();
             accessor.setAccessible(true);
             try {
-                members.put(part.getName(), accessor.invoke(whole));
+                members.put(name(part), accessor.invoke(whole));
             } catch (ReflectiveOperationException impossible) {
                 throw new IllegalStateException(part + " can't be read", impossible);
             }

@@ -44,7 +44,7 @@ public final class RecordReader {
         if (!(value instanceof Map<?, ?> members))
             throw new MalformedJson(subject + " must be an object.");
         RecordComponent[] components = type.getRecordComponents();
-        List<String> known = Arrays.stream(components).map(RecordComponent::getName).toList();
+        List<String> known = Arrays.stream(components).map(Json::name).toList();
         for (Object name : members.keySet())
             if (isStrict && !known.contains(name))
                 throw new MalformedJson(

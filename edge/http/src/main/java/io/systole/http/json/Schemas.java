@@ -54,8 +54,8 @@ public final class Schemas {
         var properties = new LinkedHashMap<String, Object>();
         var required = new ArrayList<String>();
         for (RecordComponent component : type.getRecordComponents()) {
-            properties.put(component.getName(), schema(component.getGenericType(), mayBeLeftOut));
-            if (!mayBeLeftOut.test(component.getType())) required.add(component.getName());
+            properties.put(Json.name(component), schema(component.getGenericType(), mayBeLeftOut));
+            if (!mayBeLeftOut.test(component.getType())) required.add(Json.name(component));
         }
         SequencedMap<String, Object> schema = new LinkedHashMap<>();
         schema.put("type", "object");

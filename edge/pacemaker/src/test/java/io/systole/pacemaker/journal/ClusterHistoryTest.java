@@ -7,10 +7,10 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.ClusterHistory;
-import io.systole.control.history.Movement;
-import io.systole.control.history.Movement.Manner;
-import io.systole.control.history.Movement.Result;
 import io.systole.control.history.PastDecision;
+import io.systole.control.history.PastResourceChange;
+import io.systole.control.history.PastResourceChange.Manner;
+import io.systole.control.history.PastResourceChange.Result;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.io.StringReader;
@@ -96,20 +96,21 @@ class ClusterHistoryTest {
         return ClusterHistory.of(new JournalReader(directory), NOON, NOON.plusSeconds(3600));
     }
 
-    private List<Movement> movements() throws IOException {
+    private List<PastResourceChange> movements() throws IOException {
         return history().decisions().stream()
                 .flatMap(decision -> decision.movements().stream())
                 .toList();
     }
 
-    private static Movement movement(
+    private static PastResourceChange movement(
             Manner manner, String from, String to, int second, Result result) {
-        return new Movement("vm", manner, host(from), host(to), NOON.plusSeconds(second), result);
+        return new PastResourceChange(
+                "vm", manner, host(from), host(to), NOON.plusSeconds(second), result);
     }
 
-    private static Movement restart(
+    private static PastResourceChange restart(
             String from, String to, int second, int down, boolean isAfterLoss) {
-        return new Movement(
+        return new PastResourceChange(
                 "vm",
                 Manner.RESTARTED,
                 host(from),

@@ -5,9 +5,9 @@ import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.FailedCheckNotes;
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.SimulatedCluster;
@@ -70,7 +70,7 @@ final class CheckJudge {
     /// The probe after a parameter has changed replaces the record of a failed check.
     private static boolean isChangeCheck(Element entry) {
         return new HistoryEntry(entry.attributes()).note()
-                        instanceof StepNumber.Note.ChangeCheck(var question)
+                        instanceof AnnotatedStepNumber.Note.ChangeCheck(var question)
                 && question > 0;
     }
 

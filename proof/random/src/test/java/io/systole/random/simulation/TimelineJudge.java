@@ -11,9 +11,9 @@ import io.systole.control.history.JournalEntry;
 import io.systole.control.history.PastDrain;
 import io.systole.control.history.Timeline;
 import io.systole.control.trace.Downtime;
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
-import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.ResourceCounters;
@@ -215,7 +215,8 @@ final class TimelineJudge {
                                 it.exitCode() == ExitCode.NOT_RUNNING
                                         ? health.hidden.contains(vm)
                                                 && it.note()
-                                                        instanceof StepNumber.Note.MigrationFailures
+                                                        instanceof
+                                                        AnnotatedStepNumber.Note.MigrationFailures
                                         : it.hasFailed());
     }
 
@@ -231,7 +232,7 @@ final class TimelineJudge {
                         it.task().equals(Task.MONITOR)
                                 && it.exitCode() == ExitCode.NOT_RUNNING
                                 && it.lastChange() > outdated
-                                && !(it.note() instanceof StepNumber.Note.ChangeCheck));
+                                && !(it.note() instanceof AnnotatedStepNumber.Note.ChangeCheck));
     }
 
     private Stream<HistoryEntry> latest(String vm, NodeName host) {

@@ -1,7 +1,7 @@
 package io.systole.control.history;
 
-import io.systole.control.history.Movement.Manner;
-import io.systole.control.history.Movement.Result;
+import io.systole.control.history.PastResourceChange.Manner;
+import io.systole.control.history.PastResourceChange.Result;
 import io.systole.control.trace.PastOperation;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -11,20 +11,20 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Derives the [Movement]s of a resource from its operations in one transition. For example, a stop and a start become one
+/// Derives the [PastResourceChange]s of a resource from its operations in one transition. For example, a stop and a start become one
 /// restart, and `migrate_to` and `migrate_from` become one migration.
-final class MovementFinder {
+final class PastResourceChangeFinder {
     private final String resource;
     private final Collection<PastOperation> operations;
-    private final List<Movement> found = new ArrayList<>();
+    private final List<PastResourceChange> found = new ArrayList<>();
 
-    private MovementFinder(String resource, Collection<PastOperation> operations) {
+    private PastResourceChangeFinder(String resource, Collection<PastOperation> operations) {
         this.resource = resource;
         this.operations = operations;
     }
 
-    static List<Movement> of(String resource, Collection<PastOperation> operations) {
-        var movements = new MovementFinder(resource, operations);
+    static List<PastResourceChange> of(String resource, Collection<PastOperation> operations) {
+        var movements = new PastResourceChangeFinder(resource, operations);
         movements.findMigrations();
         // A stop after a migration only cleans up the source.
         if (movements.found.isEmpty()) movements.findStartsAndStops();
@@ -129,7 +129,7 @@ final class MovementFinder {
             Optional<NodeName> to,
             PastOperation first,
             Result result) {
-        found.add(new Movement(resource, manner, from, to, first.began(), result));
+        found.add(new PastResourceChange(resource, manner, from, to, first.began(), result));
     }
 
     /// Returns the result of a movement that begins and ends with these operations, which may be the same one.

@@ -16,7 +16,7 @@ package io.systole.model;
 /// | the step monitors a resource with its changed parameters | 2,100,000,000 + 1,000,000 × check number more |
 /// | the probe is repeated because another host has lost its history | 2,120,000,000 more |
 /// | beside any of these: the resource has not been started since its parameters changed | 500,000 more |
-public record StepNumber(int number, Note note) {
+public record AnnotatedStepNumber(int number, Note note) {
     /// Added to the number if the resource has kept running after a change of its parameters.
     private static final int KEPT = 500_000;
 
@@ -114,8 +114,8 @@ public record StepNumber(int number, Note note) {
     }
 
     /// Returns this number with the mark for a resource that has not been started since its parameters changed.
-    public StepNumber kept() {
-        return new StepNumber(number + KEPT, note);
+    public AnnotatedStepNumber kept() {
+        return new AnnotatedStepNumber(number + KEPT, note);
     }
 
     /// Whether a recorded step number has the mark that [#kept] adds.

@@ -15,11 +15,11 @@ import io.systole.scheduler.situation.Situation;
 /// `first` is the earlier action, and `then` the later one. The rules mirror Pacemaker's, except that holds protect
 /// resources. The flags without a rule here only decide whether an action waits for another one, or are applied by the
 /// callers.
-final class PairRules {
+final class OrderFlagEffects {
     private final Situation situation;
     private final Assignment assignment;
 
-    PairRules(Situation situation, Assignment assignment) {
+    OrderFlagEffects(Situation situation, Assignment assignment) {
         this.situation = situation;
         this.assignment = assignment;
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
 /// @param began    by the clock of the host that ran the operation
 /// @param down     for a start: how long the resource was down until the start ended, if that is known
 /// @param isAfterLoss whether the resource had gone down with the host `from`
-public record Movement(
+public record PastResourceChange(
         String resource,
         Manner manner,
         Optional<NodeName> from,
@@ -25,7 +25,7 @@ public record Movement(
         Result result,
         Optional<Duration> down,
         boolean isAfterLoss) {
-    public Movement(
+    public PastResourceChange(
             String resource,
             Manner manner,
             Optional<NodeName> from,
@@ -87,7 +87,7 @@ public record Movement(
 
     /// Adds the downtime that this start has ended. The start becomes a restart if the resource was lost with its host.
     /// A successful restart then counts from the loss.
-    Movement after(Downtime downtime) {
+    PastResourceChange after(Downtime downtime) {
         if (manner != Manner.STARTED && manner != Manner.RESTARTED) return this;
         // It may have been down for longer than is known.
         if (downtime.cause() == Downtime.Cause.UNKNOWN) return this;
@@ -98,9 +98,9 @@ public record Movement(
                         ? Optional.of(Duration.between(since, began).plus(took))
                         : Optional.empty();
         if (downtime.cause() != Downtime.Cause.LOST)
-            return new Movement(
+            return new PastResourceChange(
                     resource, manner, from, to, began, result, time, /* isAfterLoss= */ false);
-        return new Movement(
+        return new PastResourceChange(
                 resource,
                 Manner.RESTARTED,
                 Optional.of(downtime.host()),
@@ -112,9 +112,9 @@ public record Movement(
     }
 
     /// Masks the secrets in the reason of a failure, because an agent may quote its parameters.
-    Movement withoutSecrets(Element document) {
+    PastResourceChange withoutSecrets(Element document) {
         if (!(result instanceof Result.Failed(var reason, var took))) return this;
-        return new Movement(
+        return new PastResourceChange(
                 resource,
                 manner,
                 from,

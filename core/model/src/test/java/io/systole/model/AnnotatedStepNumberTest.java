@@ -2,10 +2,10 @@ package io.systole.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.model.StepNumber.Note;
+import io.systole.model.AnnotatedStepNumber.Note;
 import org.junit.jupiter.api.Test;
 
-class StepNumberTest {
+class AnnotatedStepNumberTest {
     @Test
     void aNoteIsReadAsItWasWritten() {
         for (Note note :
@@ -16,19 +16,22 @@ class StepNumberTest {
                     new Note.ArrivalCheck(1),
                     new Note.ArrivalCheck(1000)
                 }) {
-            assertEquals(note, StepNumber.noteIn(new StepNumber(999_999, note).encoded()));
-            assertEquals(note, StepNumber.noteIn(new StepNumber(1, note).encoded()));
+            assertEquals(
+                    note,
+                    AnnotatedStepNumber.noteIn(new AnnotatedStepNumber(999_999, note).encoded()));
+            assertEquals(
+                    note, AnnotatedStepNumber.noteIn(new AnnotatedStepNumber(1, note).encoded()));
         }
     }
 
     @Test
     void numbersOfOrdinaryStepsStayAsTheyAre() {
-        assertEquals(42, new StepNumber(42, Note.NONE).encoded());
+        assertEquals(42, new AnnotatedStepNumber(42, Note.NONE).encoded());
     }
 
     @Test
     void numbersFromOtherProgramsHaveNoNotes() {
-        assertEquals(Note.NONE, StepNumber.noteIn(-1));
-        assertEquals(Note.NONE, StepNumber.noteIn(99_999_999_999L));
+        assertEquals(Note.NONE, AnnotatedStepNumber.noteIn(-1));
+        assertEquals(Note.NONE, AnnotatedStepNumber.noteIn(99_999_999_999L));
     }
 }
