@@ -3,7 +3,7 @@ package io.systole.control;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The cluster's reply to a change, a fencing, a clean-up or a reboot: accepted, or refused with a reason.
+/// The cluster's reply to a change, a fencing, a clean-up or a reboot: accepted, refused with a reason, or outdated.
 public sealed interface ClusterReply {
 
     record Accepted() implements ClusterReply {}
@@ -11,13 +11,13 @@ public sealed interface ClusterReply {
     /// @param reason for the operator, to be used within a sentence
     record Refused(String reason) implements ClusterReply {}
 
-    static ClusterReply accepted() {
-        return new Accepted();
+    /// The refusal of a change that is based on a former configuration. [CibStore#update] derives such a change again.
+    record Outdated() implements ClusterReply {
+        public static final String REASON = "the configuration has changed meanwhile";
     }
 
-    /// The refusal of a change that is based on a former configuration.
-    static ClusterReply outdated() {
-        return new Refused("the configuration has changed meanwhile");
+    static ClusterReply accepted() {
+        return new Accepted();
     }
 
     default boolean isAccepted() {
@@ -26,11 +26,15 @@ public sealed interface ClusterReply {
 
     /// Passes the reason of a refusal to the action.
     default void ifRefused(Consumer<String> action) {
-        if (this instanceof Refused(var reason)) action.accept(reason);
+        refusal().ifPresent(action);
     }
 
     /// Returns the reason of a refusal, for callers that turn it into a message.
     default Optional<String> refusal() {
-        return this instanceof Refused(var reason) ? Optional.of(reason) : Optional.empty();
+        return switch (this) {
+            case Accepted _ -> Optional.empty();
+            case Refused(var reason) -> Optional.of(reason);
+            case Outdated _ -> Optional.of(Outdated.REASON);
+        };
     }
 }

@@ -72,7 +72,7 @@ class ApiTest {
 
     @Test
     void theWorkOfARunWithRebootsIsNotDoneWithoutANewBoot() throws Exception {
-        server.cluster.update(document ->
+        server.cluster.changeStatus(document ->
                 asWorking(
                         new RunOptions(true, false, true, false)
                                 .in(
@@ -96,7 +96,7 @@ class ApiTest {
 
     @Test
     void aDrainOrARunThatCannotEmptyItsHostChangesNothing() throws Exception {
-        server.cluster.update(document -> ResourceSettings.managed(document, "ldap", false));
+        server.cluster.changeStatus(document -> ResourceSettings.managed(document, "ldap", false));
         Element before = server.cluster.document();
         String drain = "{\"hosts\":[\"kvm1\"],\"acceptOutages\":true,\"partly\":%s}";
         assertEquals(409, server.send("POST", "/v1/drains", drain.formatted(false)).statusCode());

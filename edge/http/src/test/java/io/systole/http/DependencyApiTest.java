@@ -57,7 +57,7 @@ class DependencyApiTest {
 
     @Test
     void anInterruptionMustBeAccepted() throws Exception {
-        server.cluster.update(
+        server.cluster.changeStatus(
                 document -> CibValues.withOption(document, "scheduling-policy", "pacemaker"));
         String vms = "'vms': ['desk-1', 'desk-2', 'desk-3', 'desk-4'], 'always': true";
         server.expect(

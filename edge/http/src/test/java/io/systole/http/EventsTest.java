@@ -68,7 +68,8 @@ class EventsTest {
         Element document = server.cluster.document();
         NodeName host = HOSTS.get(random.nextInt(HOSTS.size()));
         if (random.nextInt(4) == 0)
-            server.cluster.update(it -> it.with("have-quorum", random.nextBoolean() ? "1" : "0"));
+            server.cluster.changeStatus(
+                    it -> it.with("have-quorum", random.nextBoolean() ? "1" : "0"));
         else if (random.nextInt(3) == 0)
             server.cluster.change(
                     document, CibValues.withOption(document, "x", "" + random.nextInt()));

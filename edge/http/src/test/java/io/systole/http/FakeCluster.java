@@ -106,8 +106,7 @@ final class FakeCluster implements Cluster, PastCibs {
 
     @Override
     public synchronized ClusterReply change(Element basis, Element changed) {
-        if (!CibValues.hasSameConfiguration(basis, document))
-            return new ClusterReply.Refused("it has changed meanwhile");
+        if (!CibValues.hasSameConfiguration(basis, document)) return new ClusterReply.Outdated();
         publish(CibVersion.of(document).next().applyTo(changed));
         return ClusterReply.accepted();
     }
@@ -119,7 +118,7 @@ final class FakeCluster implements Cluster, PastCibs {
     }
 
     /// Changes the status.
-    synchronized void update(UnaryOperator<Element> change) {
+    synchronized void changeStatus(UnaryOperator<Element> change) {
         CibVersion old = CibVersion.of(document);
         var next = new CibVersion(old.adminEpoch(), old.epoch(), old.updates() + 1);
         publish(next.applyTo(change.apply(document)));
@@ -204,7 +203,7 @@ final class FakeCluster implements Cluster, PastCibs {
     @Override
     public ClusterReply markHosts(String mark) {
         for (NodeName host : ShutdownSteps.markedHosts(document()))
-            update(it ->
+            changeStatus(it ->
                     new Snapshot(it, NOW, _ -> Policy.CONTINUITY)
                             .withTransient(host, mark, "1")
                             .document());

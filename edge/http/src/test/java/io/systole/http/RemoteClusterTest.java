@@ -54,14 +54,10 @@ class RemoteClusterTest {
             Element changed = CibValues.withOption(basis, "cluster-name", "bureau");
             assertEquals(ClusterReply.accepted(), remote.change(basis, changed));
             assertEquals("bureau", CibValues.option(remote.document(), "cluster-name").get());
-            assertTrue(
-                    remote.change(basis, changed)
-                            .refusal()
-                            .get()
-                            .contains("has changed meanwhile"));
+            assertEquals(new ClusterReply.Outdated(), remote.change(basis, changed));
 
             heard.clear();
-            server.cluster.update(document -> document.with("have-quorum", "0"));
+            server.cluster.changeStatus(document -> document.with("have-quorum", "0"));
             Element reported = heard.poll(30, TimeUnit.SECONDS);
             assertEquals("0", reported.attribute("have-quorum", ""));
         }
@@ -159,7 +155,7 @@ class RemoteClusterTest {
                 var remote = RemoteCluster.connect(server(server, "anna", _ -> false))) {
             var heard = new LinkedBlockingQueue<Element>();
             remote.watch(heard::add);
-            server.cluster.update(
+            server.cluster.changeStatus(
                     _ -> CibValues.withOption(inDoubt, "scheduling-policy", "continuity"));
             assertNotNull(heard.poll(30, TimeUnit.SECONDS));
 
@@ -199,7 +195,7 @@ class RemoteClusterTest {
         try (var server = TestServer.withSignIn();
                 var remote = RemoteCluster.connect(server(server, "anna", _ -> true))) {
             server.roles.remove("anna");
-            server.cluster.update(document -> document.with("have-quorum", "0"));
+            server.cluster.changeStatus(document -> document.with("have-quorum", "0"));
             var refused =
                     assertThrows(
                             RemoteException.class,

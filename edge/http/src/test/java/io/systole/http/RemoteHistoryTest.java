@@ -46,7 +46,8 @@ class RemoteHistoryTest {
                                 Element.of("lrm")
                                         .adding(Element.of("lrm_resources").adding(history)));
         server.cluster.time = at;
-        server.cluster.update(it -> CibValues.withStatus(it, Element.of("status").adding(node)));
+        server.cluster.changeStatus(
+                it -> CibValues.withStatus(it, Element.of("status").adding(node)));
     }
 
     private static List<Instant> startsOfDb(TestServer server) {

@@ -150,7 +150,7 @@ class UnixSocketTest {
                     assertEquals(Optional.of(request.answer(own)), local.output(request));
             assertEquals(Optional.empty(), local.output(plain.apply(new Query.Why("unknown"))));
             // Whether or not the feed has seen it yet.
-            cluster.update(it -> it.with("have-quorum", "0"));
+            cluster.changeStatus(it -> it.with("have-quorum", "0"));
             assertTrue(
                     local.output(plain.apply(new Query.Status()))
                             .orElseThrow()

@@ -80,7 +80,7 @@ class UnknownsTest {
         try (var server = TestServer.open();
                 var remote = connect(server)) {
             server.cluster.hasBug = true;
-            server.cluster.update(it -> it);
+            server.cluster.changeStatus(it -> it);
             while (remote.failures().isEmpty()) remote.pause();
             assertEquals(
                     List.of("state"), remote.failures().stream().map(TaskFailure::task).toList());

@@ -295,7 +295,7 @@ public final class SimulatedCluster implements Cluster {
     @Override
     public ClusterReply change(Element basis, Element changed) {
         if (!CibValues.hasSameConfiguration(basis, cibManager.current()))
-            return ClusterReply.outdated();
+            return new ClusterReply.Outdated();
         if (CibValues.hasSameConfiguration(cibManager.current(), changed))
             return ClusterReply.accepted();
         Element status = cibManager.current().child("status").orElseGet(() -> Element.of("status"));

@@ -17,17 +17,20 @@ final class FencingNote implements AutoCloseable {
     private final Optional<String> reason;
 
     /// The reason of a drain, which is kept in the same node attribute.
-    private final Optional<String> former;
+    private Optional<String> former = Optional.empty();
 
     /// @throws Failure if a reason is given, and can't be noted
     FencingNote(OperatedCluster cluster, NodeName host, Optional<String> reason) {
         this.cluster = cluster;
         this.host = host;
         this.reason = reason;
-        former = noted(cluster.document());
         if (reason.isEmpty()) return;
         // A fencing must not wait for running migrations.
-        cluster.changeAtOnce(document -> Drain.withReason(document, host, reason.get()))
+        cluster.changeAtOnce(
+                        document -> {
+                            former = noted(document);
+                            return Drain.withReason(document, host, reason.get());
+                        })
                 .ifRefused(refusal -> {
                     throw new Failure(
                             ExitCodes.FAILED,

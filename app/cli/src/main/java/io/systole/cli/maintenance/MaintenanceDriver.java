@@ -98,13 +98,13 @@ final class MaintenanceDriver {
 
     /// Replans the rest of the run and resumes it. A run pauses when it would cause an interruption that was not in its plan.
     private void planAgain() {
+        var requests = new MaintenanceRequests(cluster, /* reason= */ Optional.empty());
         RunPlan plan = RunPlan.ofRest(cluster.snapshot());
         execution.print("The cluster has changed, and the run is paused. The new plan:");
         plan.lines(options.display.display()).forEach(execution::print);
         getConsent(plan, cluster.document());
         // The options are added to those that the run has, so its `hasCommand` stays as it is.
-        new MaintenanceRequests(cluster, /* reason= */ Optional.empty())
-                .resume(plan, work.runOptions(/* hasCommand= */ false))
+        requests.resume(plan, work.runOptions(/* hasCommand= */ false))
                 .ifPresent(MaintenanceRunCommand::fail);
     }
 
@@ -174,7 +174,7 @@ final class MaintenanceDriver {
             ClusterReply reply =
                     cluster.change(view.document(), MaintenanceRun.nextTurn(view).orElseThrow());
             // After a concurrent change the turn is tried again.
-            if (CibValues.hasSameConfiguration(view.document(), cluster.document()))
+            if (!(reply instanceof ClusterReply.Outdated))
                 reply.ifRefused(Failure::refusedByCluster);
         }
         return true;

@@ -7,7 +7,6 @@ import io.systole.cli.command.Failure;
 import io.systole.control.ClusterReply;
 import io.systole.control.balance.BalanceMove;
 import io.systole.control.balance.BalancePlan;
-import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.load.ClusterLoad;
@@ -17,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine;
 
@@ -72,27 +70,27 @@ public final class BalanceCommand extends ClusterCommand {
             throws InterruptedException {
         Instant deadline = change.deadline(cluster.now());
         var moved = new HashSet<String>();
-        int attempts = 0;
-        while (made.size() < plan.moves().size()) {
-            if (execution.watcher().until(BalanceCommand::idle, deadline)
-                    instanceof Progress.UnderWay)
-                throw new Failure(Failure.TIMEOUT, "Timed out. No further VM is moved.");
-            ClusterView view = cluster.view();
-            Optional<BalanceMove> next =
-                    BalancePlan.of(view, /* mostMoves= */ 1, moved).moves().stream().findFirst();
+        for (BalanceMove planned : plan.moves()) {
+            var next = new ArrayList<BalanceMove>();
+            cluster.cluster()
+                    .update(_ -> {
+                        if (execution.watcher().until(BalanceCommand::idle, deadline)
+                                instanceof Progress.UnderWay)
+                            throw new Failure(
+                                    Failure.TIMEOUT, "Timed out. No further VM is moved.");
+                        ClusterView view = cluster.view();
+                        next.clear();
+                        next.addAll(BalancePlan.of(view, /* mostMoves= */ 1, moved).moves());
+                        if (next.isEmpty()) return ClusterReply.accepted();
+                        BalanceMove move = next.getFirst();
+                        if (!move.equals(planned))
+                            execution.print("The plan has changed. Next: " + move.sentence());
+                        return cluster.change(
+                                view.document(), move.in(view.snapshot(), change.reason.given()));
+                    })
+                    .ifRefused(Failure::refusedByCluster);
             if (next.isEmpty()) break;
-            BalanceMove move = next.get();
-            if (!move.equals(plan.moves().get(made.size())))
-                execution.print("The plan has changed. Next: " + move.sentence());
-            ClusterReply reply =
-                    cluster.change(
-                            view.document(), move.in(view.snapshot(), change.reason.given()));
-            boolean isOutdated =
-                    !reply.isAccepted()
-                            && !CibValues.hasSameConfiguration(view.document(), cluster.document());
-            if (isOutdated && ++attempts < OperatedCluster.ATTEMPTS) continue;
-            reply.ifRefused(Failure::refusedByCluster);
-            attempts = 0;
+            BalanceMove move = next.getFirst();
             if (change.noWait.isGiven()) {
                 made.add(move);
                 execution.print(move.request().continuationMessage());
@@ -101,7 +99,7 @@ public final class BalanceCommand extends ClusterCommand {
             int exitCode = execution.follow(move.request(), deadline);
             if (exitCode != CommandLine.ExitCode.OK) return exitCode;
             made.add(move);
-            moved.addAll(ResourceSettings.primitives(view.document(), move.resource()));
+            moved.addAll(ResourceSettings.primitives(cluster.document(), move.resource()));
             moved.addAll(move.companions());
         }
         return CommandLine.ExitCode.OK;

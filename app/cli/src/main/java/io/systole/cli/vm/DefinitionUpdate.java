@@ -184,8 +184,9 @@ final class DefinitionUpdate {
                     changed = it.getValue().apply(present).in(changed, it.getKey());
             }
             if (changed == document) return;
-            if (!(hosts.cluster.changeAtOnce(document, changed)
-                    instanceof ClusterReply.Refused(var reason))) return;
+            ClusterReply reply = hosts.cluster.changeAtOnce(document, changed);
+            if (reply.isAccepted()) return;
+            String reason = reply.refusal().orElseThrow();
             if (attempt == ATTEMPTS)
                 throw new Failure(
                         ExitCodes.FAILED,

@@ -3,6 +3,7 @@ package io.systole.cli.vm;
 import io.systole.cib.document.Element;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
+import io.systole.control.CibStore;
 import io.systole.control.ClusterReply;
 import io.systole.control.edit.ResourceRelease;
 import io.systole.control.execution.OperatedCluster;
@@ -18,7 +19,6 @@ import java.util.List;
 record HistoryEraser(OperatedCluster cluster, String remedy) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(10);
-    private static final int ATTEMPTS = 5;
 
     /// Erases the histories, and returns a CIB in which no host has them.
     Element erase(List<String> resources) throws InterruptedException {
@@ -53,21 +53,25 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
     /// resources, and then submits [ResourceRelease#end], which restores the option and deletes the list. It repeats both
     /// steps until the list is gone, because the change may be refused, or another removal may extend the list.
     void endRelease() throws InterruptedException {
-        for (int attempt = 1; !ResourceRelease.resources(cluster.document()).isEmpty(); attempt++) {
-            List<String> resources = ResourceRelease.resources(cluster.document());
+        update(basis -> {
+            List<String> resources = ResourceRelease.resources(basis);
+            if (resources.isEmpty()) return ClusterReply.accepted();
             Element erased = erase(resources);
             // If another removal has begun meanwhile, the option must stay off for it.
-            if (ResourceRelease.resources(erased).equals(resources))
-                change(erased, ResourceRelease.end(erased), attempt);
-        }
+            return ResourceRelease.resources(erased).equals(resources)
+                    ? cluster.change(erased, ResourceRelease.end(erased))
+                    : new ClusterReply.Outdated();
+        });
     }
 
-    /// Submits a change. A refusal is ignored before the last attempt, because the configuration may have changed and the caller
-    /// retries.
-    void change(Element basis, Element changed, int attempt) {
-        if (cluster.change(basis, changed) instanceof ClusterReply.Refused(var reason)
-                && attempt >= ATTEMPTS)
-            throw new Failure(
-                    ExitCodes.FAILED, "The cluster refused it: %s. %s".formatted(reason, remedy));
+    /// Like [CibStore#update], but throws if the change is refused.
+    void update(CibStore.Update<InterruptedException> update) throws InterruptedException {
+        cluster.cluster()
+                .update(update)
+                .ifRefused(reason -> {
+                    throw new Failure(
+                            ExitCodes.FAILED,
+                            "The cluster refused it: %s. %s".formatted(reason, remedy));
+                });
     }
 }

@@ -9,6 +9,7 @@ import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.ResourceRelease;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.request.Progress;
@@ -60,13 +61,14 @@ final class RemoveCommand extends ClusterCommand {
                     @Override
                     public void afterChange() throws InterruptedException {
                         // With --stop, the request has only told the cluster to stop the VM. Wait
-                        // for the stop, and then take the VM out of the configuration. A refused
-                        // change is repeated; `eraser.change` throws after the last attempt.
-                        for (int attempt = 1; isStillConfigured(request, cluster); attempt++) {
+                        // for the stop, and then take the VM out of the configuration.
+                        eraser.update(_ -> {
+                            if (!isStillConfigured(request, cluster))
+                                return ClusterReply.accepted();
                             awaitStop(execution, request, cluster);
                             Element document = cluster.document();
-                            eraser.change(document, ResourceRelease.begin(document, name), attempt);
-                        }
+                            return cluster.change(document, ResourceRelease.begin(document, name));
+                        });
                         // The second step erases the history.
                         eraser.endRelease();
                         // With --no-wait nothing follows the progress, so report the end here.

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.edit.CibValues;
+import io.systole.control.edit.Drain;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.MaintenanceRun.State;
 import io.systole.model.NodeName;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConcurrentChangeTest extends SimulatedCommands {
     private UnaryOperator<Element> otherWriter = document -> document;
     private Runnable beforeEachRead = () -> {};
+    private UnaryOperator<Element> afterConsent = document -> document;
     private int writes;
 
     @Override
@@ -38,6 +40,7 @@ class ConcurrentChangeTest extends SimulatedCommands {
                         (_, method, arguments) -> {
                             if (method.getName().equals("change")) change(otherWriter);
                             if (method.getName().equals("document")) beforeEachRead.run();
+                            if (method.getName().equals("leaseRun")) change(afterConsent);
                             return method.invoke(cluster, arguments);
                         });
     }
@@ -173,5 +176,20 @@ class ConcurrentChangeTest extends SimulatedCommands {
         cluster.runTo(cluster.now().plus(Duration.ofMinutes(10)));
         assertEquals(Optional.of("1"), cluster.prechecks().boot(XEN1), out);
         assertReported("xen1 was put back in service during the work, so it is not rebooted.");
+    }
+
+    @Test
+    void aFencingKeepsTheReasonOfADrainThatHasJustBegun() {
+        disturbOnce(document -> Drain.withReason(document, XEN2, "disk"));
+        assertEquals(0, type("fence xen2 --yes --reason stuck"), () -> out + err);
+        assertEquals(Optional.of("disk"), Drain.reason(cluster.document(), XEN2));
+    }
+
+    @Test
+    void resumeDoesNotUndoAPauseWhileItPlansOrAsks() {
+        stopAtTheWorkOnXen1();
+        afterConsent = MaintenanceRun::paused;
+        assertEquals(1, type("maintenance resume --work true"), () -> out + err);
+        assertEquals(State.PAUSED, run().get(XEN2));
     }
 }

@@ -30,11 +30,15 @@ public final class MaintenanceRequests {
 
     private final Optional<String> reason;
 
+    /// The CIB that the operator has seen. So create an instance for each request, before planning it.
+    private final Element seen;
+
     /// @param reason the operator's reason for the request. It is recorded for each host until that host's turn in the run is
     ///               over
     public MaintenanceRequests(OperatedCluster cluster, Optional<String> reason) {
         this.cluster = cluster;
         this.reason = reason;
+        seen = cluster.document();
     }
 
     /// Starts a run that drains these hosts in turn, and refills each after the work on it. All interruptions are accepted.
@@ -138,10 +142,9 @@ public final class MaintenanceRequests {
                 .and(hasSame(MaintenanceText::unaccepted));
     }
 
-    /// Returns a test whether a CIB agrees with the present one in this property.
+    /// Returns a test whether a CIB agrees with [#seen] in this property.
     private Predicate<Element> hasSame(Function<Element, Object> property) {
-        Object present = property.apply(cluster.document());
-        return document -> property.apply(document).equals(present);
+        return document -> property.apply(document).equals(property.apply(seen));
     }
 
     private Optional<String> changeRun(Predicate<Element> isValid, UnaryOperator<Element> request) {

@@ -48,9 +48,6 @@ public final class OperatedCluster {
     /// seconds.
     private static final Duration LONGEST_VIEW = Duration.ofSeconds(10);
 
-    /// How often a change is tried while others change the configuration.
-    public static final int ATTEMPTS = 5;
-
     private final Cluster cluster;
     private final ClusterTime time;
     private final Function<Optional<Policy>, Policy> policy;
@@ -205,21 +202,10 @@ public final class OperatedCluster {
     ///
     /// @param isValid whether the request still does in this CIB what the operator has asked for
     public ClusterReply changeWhile(Predicate<Element> isValid, UnaryOperator<Element> request) {
-        return retrying(basis ->
+        return cluster.update(basis ->
                 isValid.test(basis)
                         ? change(basis, request.apply(basis))
-                        : ClusterReply.outdated());
-    }
-
-    /// Repeats a write that was refused while the configuration changed.
-    private ClusterReply retrying(Function<Element, ClusterReply> write) {
-        for (int attempt = 1; ; attempt++) {
-            Element basis = document();
-            ClusterReply reply = write.apply(basis);
-            if (reply.isAccepted()
-                    || attempt == ATTEMPTS
-                    || CibValues.hasSameConfiguration(basis, document())) return reply;
-        }
+                        : new ClusterReply.Refused(ClusterReply.Outdated.REASON));
     }
 
     /// Lets changes wait for migrations. Without this they are refused instead.
@@ -253,7 +239,7 @@ public final class OperatedCluster {
 
     /// Like [#change(UnaryOperator)], but writes like [#changeAtOnce(Element, Element)].
     public ClusterReply changeAtOnce(UnaryOperator<Element> request) {
-        return retrying(basis -> changeAtOnce(basis, request.apply(basis)));
+        return cluster.update(basis -> changeAtOnce(basis, request.apply(basis)));
     }
 
     /// Writes the configuration even if that breaks a migration. This is for what can't wait, such as a fencing.
@@ -265,7 +251,7 @@ public final class OperatedCluster {
     /// Removes the meta-attributes that note a resource's failed checks. Call this after a clean-up, because a failure that is
     /// still in a history would be noted again.
     public ClusterReply dismissFailedChecks(String resource) {
-        return retrying(basis -> {
+        return cluster.update(basis -> {
             Element changed = FailedCheckNotes.without(basis, resource);
             return CibValues.hasSameConfiguration(basis, changed)
                     ? ClusterReply.accepted()

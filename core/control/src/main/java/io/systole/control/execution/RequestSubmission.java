@@ -1,7 +1,6 @@
 package io.systole.control.execution;
 
 import io.systole.control.ClusterReply;
-import io.systole.control.edit.CibValues;
 import io.systole.control.execution.RequestSubmission.Rejection.Kind;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Request;
@@ -14,7 +13,24 @@ import java.util.function.Supplier;
 
 /// Submits an operator's request: plans it, gets consent for its outages, and changes the CIB. It does not wait for the effects.
 public final class RequestSubmission {
-    private RequestSubmission() {}
+    private final OperatedCluster cluster;
+    private final Request request;
+    private final Optional<String> reason;
+    private final Requester requester;
+
+    /// Whether the plan, and not the cluster, has refused the request.
+    private boolean isHopeless;
+
+    private RequestSubmission(
+            OperatedCluster cluster,
+            Request request,
+            Optional<String> reason,
+            Requester requester) {
+        this.cluster = cluster;
+        this.request = request;
+        this.reason = reason;
+        this.requester = requester;
+    }
 
     /// A request with its plan.
     ///
@@ -55,55 +71,58 @@ public final class RequestSubmission {
             OperatedCluster cluster, Request request, Optional<String> reason, Requester requester)
             throws InterruptedException {
         if (request.needsCurrentReports()) cluster.cluster().repeatPrechecks();
-        for (int attempt = 0; attempt < OperatedCluster.ATTEMPTS; attempt++) {
-            Snapshot now = cluster.snapshot();
-            // Another operator may have made the same request meanwhile.
-            if (request.objection(now.document(), requester.isForced()).isPresent())
-                return Optional.empty();
-            Checked checked =
-                    requester.plan(() -> {
-                        var plan = ChangePlan.of(now, request, reason, requester.isForced());
-                        return new Checked(
-                                request, plan, plan.refusal(request, requester.isForced()));
-                    });
-            if (checked.refusal().isPresent())
-                return checked.refusal().map(it -> new Rejection(Kind.HOPELESS, it));
-            ChangePlan plan = checked.plan();
-            // A change aborts the transition, which may break a running migration. Only an urgent
-            // request (`cancel`, `shutdown`) takes that risk. Others wait before they ask for
-            // consent, and are
-            // then planned again, because the migration may have failed.
-            var danger =
-                    request.isUrgent() ? Optional.<Danger>empty() : cluster.danger(plan.changed());
-            if (danger.isPresent()) {
-                if (!cluster.awaitMigrations(plan.changed()))
-                    return danger.map(it -> new Rejection(Kind.HOPELESS, it.refusal() + "."));
-                // A wait does not count as an attempt.
-                attempt--;
-                continue;
-            }
-            // If the operator was asked, time has passed, so plan again.
-            if (requester.getConsent(plan, plan.needingConsent(request))) continue;
-            Optional<String> unmarked =
-                    now.with(plan.changed())
-                            .shutdown()
-                            .filter(_ -> request instanceof ShutDownCluster)
-                            .flatMap(it -> cluster.cluster().markHosts(it.mark()).refusal());
-            if (unmarked.isPresent())
-                return Optional.of(
-                        new Rejection(
-                                Kind.REFUSED_BY_CLUSTER,
-                                "The cluster refused it: " + unmarked.get()));
-            ClusterReply reply =
-                    request.isUrgent()
-                            ? cluster.changeAtOnce(now.document(), plan.changed())
-                            : cluster.change(now.document(), plan.changed());
-            if (!(reply instanceof ClusterReply.Refused(var cause))) return Optional.empty();
-            // The refusal is final, unless a concurrent change of the configuration has caused it.
-            if (CibValues.hasSameConfiguration(now.document(), cluster.document()))
-                return Optional.of(
-                        new Rejection(Kind.REFUSED_BY_CLUSTER, "The cluster refused it: " + cause));
-        }
-        return Optional.of(new Rejection(Kind.BUSY, "The configuration keeps changing."));
+        var submission = new RequestSubmission(cluster, request, reason, requester);
+        return switch (cluster.cluster().update(_ -> submission.attempt())) {
+            case ClusterReply.Accepted _ -> Optional.empty();
+            case ClusterReply.Outdated _ ->
+                    Optional.of(new Rejection(Kind.BUSY, "The configuration keeps changing."));
+            case ClusterReply.Refused(var cause) ->
+                    Optional.of(
+                            submission.isHopeless
+                                    ? new Rejection(Kind.HOPELESS, cause)
+                                    : new Rejection(
+                                            Kind.REFUSED_BY_CLUSTER,
+                                            "The cluster refused it: " + cause));
+        };
+    }
+
+    private ClusterReply attempt() throws InterruptedException {
+        Snapshot now = cluster.snapshot();
+        boolean isForced = requester.isForced();
+        // Another operator may have made the same request meanwhile.
+        if (request.objection(now.document(), isForced).isPresent()) return ClusterReply.accepted();
+        Checked checked =
+                requester.plan(() -> {
+                    var plan = ChangePlan.of(now, request, reason, isForced);
+                    return new Checked(request, plan, plan.refusal(request, isForced));
+                });
+        if (checked.refusal().isPresent()) return hopeless(checked.refusal().get());
+        ChangePlan plan = checked.plan();
+        // A change aborts the transition, which may break a running migration. Only an urgent
+        // request (`cancel`, `shutdown`) takes that risk. Others wait before they ask for consent,
+        // and are then planned again, because the migration may have failed.
+        var danger = request.isUrgent() ? Optional.<Danger>empty() : cluster.danger(plan.changed());
+        if (danger.isPresent())
+            return cluster.awaitMigrations(plan.changed())
+                    ? attempt()
+                    : hopeless(danger.get().refusal() + ".");
+        // If the operator was asked, time has passed, so plan again.
+        if (requester.getConsent(plan, plan.needingConsent(request)))
+            return new ClusterReply.Outdated();
+        ClusterReply marked =
+                now.with(plan.changed())
+                        .shutdown()
+                        .filter(_ -> request instanceof ShutDownCluster)
+                        .map(it -> cluster.cluster().markHosts(it.mark()))
+                        .orElseGet(ClusterReply::accepted);
+        if (!marked.isAccepted()) return marked;
+        return request.isUrgent()
+                ? cluster.changeAtOnce(now.document(), plan.changed())
+                : cluster.change(now.document(), plan.changed());
+    }
+
+    private ClusterReply hopeless(String sentence) {
+        isHopeless = true;
+        return new ClusterReply.Refused(sentence);
     }
 }

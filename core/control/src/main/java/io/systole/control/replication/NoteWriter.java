@@ -13,8 +13,6 @@ import java.util.function.UnaryOperator;
 
 /// Writes notes about VMs into the CIB, for the tasks of a host's `systoled`.
 public final class NoteWriter {
-    /// How often a change of the CIB is tried, because other hosts write their notes at the same time.
-    private static final int ATTEMPTS = 10;
 
     private final NodeName host;
     private final CibStore cluster;
@@ -44,20 +42,22 @@ public final class NoteWriter {
     ///
     /// @param change returns its argument if nothing is to be changed
     public void change(UnaryOperator<Element> change) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            Element document = cluster.document();
-            Element changed = change.apply(document);
-            if (changed == document) return;
-            // Write only with quorum: after a network split, the configuration with the most
-            // changes replaces the other.
-            if (!LenientParser.isTrue(document.attribute("have-quorum", ""))
-                    && !CibValues.option(document, "no-quorum-policy")
-                            .equals(Optional.of("ignore")))
-                throw new IOException("the cluster has no quorum");
-            if (!(cluster.change(document, changed) instanceof ClusterReply.Refused(var reason)))
-                return;
-            if (attempt == ATTEMPTS || CibValues.hasSameConfiguration(document, cluster.document()))
-                throw new IOException(reason);
-        }
+        Optional<String> refusal =
+                cluster.update(
+                                document -> {
+                                    Element changed = change.apply(document);
+                                    if (changed == document) return ClusterReply.accepted();
+                                    // Write only with quorum: after a network split, the
+                                    // configuration with the most
+                                    // changes replaces the other.
+                                    if (!LenientParser.isTrue(document.attribute("have-quorum", ""))
+                                            && !CibValues.option(document, "no-quorum-policy")
+                                                    .equals(Optional.of("ignore")))
+                                        return new ClusterReply.Refused(
+                                                "the cluster has no quorum");
+                                    return cluster.change(document, changed);
+                                })
+                        .refusal();
+        if (refusal.isPresent()) throw new IOException(refusal.get());
     }
 }

@@ -116,14 +116,15 @@ record ConfigurationRoutes(
                 call.reason()
                         .map(reason -> CibValues.withOption(given, CibValues.REASON, reason))
                         .orElse(given);
-        if (!(cluster.change(basis, changed, call.user().name())
-                instanceof ClusterReply.Refused(var reason))) {
-            RequestSubmitter.log(call, "PUT /v1/configuration");
-            return new Done();
-        }
-        // A concurrent change may have caused the refusal. The client can then simply try again.
-        if (!tag(cluster.document()).equals(expected)) throw outdated();
-        throw Refusal.of(409, "Refused", "The cluster refused it: " + reason);
+        return switch (cluster.change(basis, changed, call.user().name())) {
+            case ClusterReply.Outdated _ -> throw outdated();
+            case ClusterReply.Refused(var reason) ->
+                    throw Refusal.of(409, "Refused", "The cluster refused it: " + reason);
+            case ClusterReply.Accepted _ -> {
+                RequestSubmitter.log(call, "PUT /v1/configuration");
+                yield new Done();
+            }
+        };
     }
 
     private Element unmasked(Element given, Element basis) {

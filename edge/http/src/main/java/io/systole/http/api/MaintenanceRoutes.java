@@ -179,14 +179,12 @@ record MaintenanceRoutes(
 
     /// Resumes a paused run. With `acceptOutages` the rest of the run is planned again, and its interruptions are accepted.
     private ApiResponse resume(ApiRequest call) throws InterruptedException {
-        Optional<RunPlan> accepted =
+        var requests = new MaintenanceRequests(operated.apply(call.user()), call.reason());
+        RequestSubmitter.check(
                 call.isSet(ACCEPT)
-                        ? Optional.of(changes.planRest(snapshotWithReports(call)))
-                        : Optional.empty();
-        changeRun(
-                call,
-                "resume",
-                it -> accepted.map(plan -> it.resume(plan, NO_OPTIONS)).orElseGet(it::resume));
+                        ? requests.resume(changes.planRest(snapshotWithReports(call)), NO_OPTIONS)
+                        : requests.resume());
+        RequestSubmitter.log(call, "systole maintenance resume");
         return new Accepted(PATH);
     }
 

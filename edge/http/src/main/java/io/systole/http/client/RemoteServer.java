@@ -146,7 +146,7 @@ public final class RemoteServer implements AutoCloseable {
         String reason = problem.detail() + problem.remedy().map(it -> " " + it).orElse("");
         boolean isForbidden = status == 401 || status == 403;
         if (isForbidden) throw new RemoteException(Reason.NOT_ALLOWED, url + ": " + reason);
-        return new ClusterReply.Refused(reason);
+        return status == 412 ? new ClusterReply.Outdated() : new ClusterReply.Refused(reason);
     }
 
     @Override

@@ -153,7 +153,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         guard.run();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Element now = document();
-            if (!CibValues.hasSameConfiguration(basis, now)) return ClusterReply.outdated();
+            if (!CibValues.hasSameConfiguration(basis, now)) return new ClusterReply.Outdated();
             if (CibValues.hasSameConfiguration(now, changed)) return ClusterReply.accepted();
             CibVersion localVersion = CibVersion.of(now);
             CibVersion dcVersion = tools.versionForPatch(now);
