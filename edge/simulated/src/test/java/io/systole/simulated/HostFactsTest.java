@@ -14,12 +14,14 @@ import io.systole.control.ClusterReply;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.facts.PublishedFacts;
+import io.systole.control.output.ProgressText;
 import io.systole.control.plan.RunPlan;
+import io.systole.control.preview.ChangePlanText;
 import io.systole.control.request.ChangePlan;
-import io.systole.control.request.ChangePlanText;
 import io.systole.control.request.MigrateResource;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
+import io.systole.control.request.RequestRefusal;
 import io.systole.control.request.UndrainHosts;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.view.ClusterView;
@@ -93,7 +95,7 @@ class HostFactsTest {
         cluster.runTo(cluster.now().plusSeconds(2 * 3600));
         assertEquals(List.of(), calls);
         assertSays(
-                assertInstanceOf(Progress.UnderWay.class, drain.progress(view())),
+                assertInstanceOf(Progress.UnderWay.class, ProgressText.of(drain, view())),
                 "n1 is not empty yet: db stays: it migrates when its backup has ended (if that is stuck, run on n1: virsh domjobabort db)");
         cluster.resourceFaults().endBackup("db");
         pass(120);
@@ -116,7 +118,7 @@ class HostFactsTest {
     void migrateIsRefusedDuringABackup() {
         beginBackup();
         assertEquals(
-                Optional.of(
+                RequestRefusal.of(
                         "db can't migrate from n1 until its backup has ended. Repeat the command then."),
                 ChangePlan.of(reported(), MIGRATE).refusal(MIGRATE, false));
     }

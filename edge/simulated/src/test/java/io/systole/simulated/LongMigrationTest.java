@@ -16,6 +16,7 @@ import io.systole.control.request.CancelMigration;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.MigrateResource;
 import io.systole.control.request.Progress;
+import io.systole.control.request.RequestRefusal;
 import io.systole.control.request.RestartResource;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
@@ -276,7 +277,7 @@ class LongMigrationTest {
 
         assertEquals(Optional.empty(), cancel.objection(cluster.document()));
         assertEquals(
-                Optional.of(
+                RequestRefusal.of(
                         "The new DC can't see whether big is migrating. If it is, end that with `virsh domjobabort DOMAIN` on n2."),
                 cancel.refusal(ChangePlan.of(view(cluster).snapshot(), cancel)));
     }
@@ -329,7 +330,7 @@ class LongMigrationTest {
         var cancel = new CancelMigration("stack");
 
         assertEquals(
-                Optional.of(
+                RequestRefusal.of(
                         "The new DC can't see whether big is migrating. If it is, end that with `virsh domjobabort DOMAIN` on n2."),
                 cancel.refusal(ChangePlan.of(view(cluster).snapshot().with(grouped), cancel)));
     }

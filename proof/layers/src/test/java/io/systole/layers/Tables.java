@@ -124,7 +124,8 @@ final class Tables {
                             workflow   | secret quorum edit report view
                             .          | quorum definition edit report view workflow
                             access     | edit
-                            text       | quorum edit report view workflow
+                            why        | report view
+                            text       | quorum edit report view workflow why
                             xen        | edit report view
                             migration  | edit report view
                             facts      | definition edit report view migration
@@ -133,16 +134,16 @@ final class Tables {
                             replication | definition edit report . migration facts history
                             load       | edit report view
                             status     | quorum edit report view workflow . text migration load
-                            why        | report view text
                             vm         | definition edit report view migration
-                            request    | quorum definition edit report view workflow text migration why vm status
-                            plan       | edit report view workflow text status request migration
-                            execution  | quorum edit report view workflow . text history status request plan
+                            request    | quorum definition edit report view workflow migration why vm
+                            plan       | edit view workflow request
+                            execution  | quorum edit report view workflow . history status request plan
                             comparison |
                             review     | edit view trace history
                             diagnosis  | quorum definition edit report view workflow . text migration load status
-                            balance    | edit report view workflow text load status request
-                            output     | edit report view . text load status why execution
+                            balance    | edit report view workflow load status request
+                            preview    | quorum edit report view workflow text migration status request plan balance
+                            output     | quorum edit report view workflow . text history load status why request execution
                             """),
                     Table.of(
                             "pacemaker",
@@ -225,7 +226,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . transfer migrationhistory hostfact service observe verification explain outage storage
                     simulator  | . remedy audit
-                    control    | . secret quorum definition edit report view workflow access text xen migration facts trace history replication load status why vm request plan execution comparison review diagnosis balance output
+                    control    | . secret quorum definition edit report view workflow access text xen migration facts trace history replication load status why vm request plan execution comparison review diagnosis balance preview output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch live journal
                     host       | files protocol ssh helper facts definition precheck load migration

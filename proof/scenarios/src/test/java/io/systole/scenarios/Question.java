@@ -2,8 +2,8 @@ package io.systole.scenarios;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import io.systole.control.text.Answers;
 import io.systole.control.view.Snapshot;
+import io.systole.control.why.Answers;
 import io.systole.control.why.PlacementExplainer;
 import io.systole.model.NodeName;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.edit.CibValues;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.execution.OperatedCluster;
-import io.systole.control.text.HostStateText;
-import io.systole.control.text.NameLookup;
+import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public abstract class ClusterCommand extends Command {
     public final OperatedCluster connect() {
         var cluster = access().connect();
         if (!CibValues.isAnyHostOnline(cluster.document()))
-            err().println("Warning: " + HostStateText.NOT_JOINED + ".");
+            err().println("Warning: " + HostState.NOT_JOINED + ".");
         return cluster;
     }
 

@@ -10,9 +10,12 @@ import io.systole.cli.request.ChangeOptions;
 import io.systole.control.edit.CibValues;
 import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.execution.MaintenanceRequests.Action;
+import io.systole.control.output.ProgressText;
 import io.systole.control.plan.RunPlan;
+import io.systole.control.preview.ChangePlanText;
+import io.systole.control.preview.RefusalText;
+import io.systole.control.preview.RunPlanText;
 import io.systole.control.request.ChangePlan;
-import io.systole.control.request.ChangePlanText;
 import io.systole.control.text.MaintenanceText;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
@@ -50,7 +53,7 @@ final class MaintenanceActionCommand extends ClusterCommand {
         var requests = new MaintenanceRequests(cluster, reason.given());
         if (plan.isGiven()) return showPlan(requests.plan(action));
         requests.make(action).ifPresent(MaintenanceRunCommand::fail);
-        requests.status().forEach(out()::println);
+        ProgressText.ofRun(cluster).forEach(out()::println);
         return CommandLine.ExitCode.OK;
     }
 
@@ -72,10 +75,11 @@ final class MaintenanceActionCommand extends ClusterCommand {
         }
         if (action == Action.SKIP && run.containsValue(MaintenanceRun.State.WAITING)) {
             RunPlan rest = RunPlan.ofRest(after);
-            rest.lines(display.display()).forEach(out()::println);
+            new RunPlanText(rest).lines(display.display()).forEach(out()::println);
             // Plan as if forced, because a failed precheck alone does not stop a run that has
             // begun.
-            Optional<String> obstacle = new RunPlan(rest.turns(), /* isForced= */ true).obstacle();
+            Optional<String> obstacle =
+                    new RunPlan(rest.turns(), /* isForced= */ true).obstacle().map(RefusalText::of);
             obstacle.ifPresent(out()::println);
             exitCode =
                     obstacle.isPresent()

@@ -13,7 +13,8 @@ import io.systole.control.edit.Drain;
 import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.plan.RunPlan;
-import io.systole.control.request.DrainForecast;
+import io.systole.control.preview.DrainForecast;
+import io.systole.control.preview.RunPlanText;
 import io.systole.control.request.Progress;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.MaintenanceText;
@@ -101,7 +102,7 @@ final class MaintenanceDriver {
         var requests = new MaintenanceRequests(cluster, /* reason= */ Optional.empty());
         RunPlan plan = RunPlan.ofRest(cluster.snapshot());
         execution.print("The cluster has changed, and the run is paused. The new plan:");
-        plan.lines(options.display.display()).forEach(execution::print);
+        new RunPlanText(plan).lines(options.display.display()).forEach(execution::print);
         getConsent(plan, cluster.document());
         // The options are added to those that the run has, so its `hasCommand` stays as it is.
         requests.resume(plan, work.runOptions(/* hasCommand= */ false))
@@ -130,7 +131,7 @@ final class MaintenanceDriver {
                 }
                 // The run has paused, because the next drain lacks consent for an interruption.
                 if (progress instanceof Progress.Done
-                        && MaintenanceText.unaccepted(cluster.document()).isPresent()) {
+                        && RunOptions.missingConsent(cluster.document()).isPresent()) {
                     planAgain();
                     continue;
                 }

@@ -10,7 +10,9 @@ import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.ReadyCommand;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.execution.MaintenanceRequests;
+import io.systole.control.output.ProgressText;
 import io.systole.control.plan.RunPlan;
+import io.systole.control.preview.RunPlanText;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.RunOptions;
 import java.util.Optional;
@@ -46,7 +48,7 @@ final class MaintenanceResumeCommand extends ClusterCommand {
                 change.noWait.isGiven() || change.plan.isGiven()
                         ? new HostWork(work.given(), reboots, readyCommand)
                         : HostWork.of(work.given(), reboots, readyCommand);
-        if (change.plan.isGiven()) requests.status().forEach(execution::print);
+        if (change.plan.isGiven()) ProgressText.ofRun(cluster).forEach(execution::print);
         else if (MaintenanceRun.of(cluster.document()).isEmpty())
             MaintenanceRunCommand.fail(MaintenanceRequests.NO_RUN);
         if (reboots && !reboot.isGiven())
@@ -55,9 +57,9 @@ final class MaintenanceResumeCommand extends ClusterCommand {
             execution.print(
                     "The run was begun with --work. That command is not kept, and is not run unless it is given again.");
         RunPlan plan = RunPlan.ofRest(cluster.snapshot());
-        plan.lines(change.display.display()).forEach(execution::print);
+        new RunPlanText(plan).lines(change.display.display()).forEach(execution::print);
         if (change.plan.isGiven()) {
-            print(change.format.render(plan::reports));
+            print(change.format.render(new RunPlanText(plan)::reports));
             return ExitCodes.of(plan.verdict());
         }
         if (runOptions.asksIfReady() && readyCommand.isEmpty())
@@ -70,7 +72,7 @@ final class MaintenanceResumeCommand extends ClusterCommand {
             // This process exits now, so it does not register as the command that drives the run.
             requests.resume(plan, hostWork.runOptions(/* hasCommand= */ false))
                     .ifPresent(MaintenanceRunCommand::fail);
-            requests.status().forEach(execution::print);
+            ProgressText.ofRun(cluster).forEach(execution::print);
             return CommandLine.ExitCode.OK;
         }
         int exitCode = driver.drive(plan, requests::resume);

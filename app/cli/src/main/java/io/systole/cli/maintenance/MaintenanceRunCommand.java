@@ -13,6 +13,8 @@ import io.systole.cli.request.RequestExecution;
 import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.plan.RunPlan;
+import io.systole.control.preview.RefusalText;
+import io.systole.control.preview.RunPlanText;
 import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.Reported;
 import io.systole.control.workflow.MaintenanceRun;
@@ -68,13 +70,14 @@ final class MaintenanceRunCommand extends ClusterCommand {
         if (reboot.isGiven()) requireBootIds(cluster, names);
         var requests = new MaintenanceRequests(cluster, change.reason.given());
         RunPlan plan = RunPlan.of(cluster.snapshot(), names, change.isForced());
-        plan.lines(change.display.display()).forEach(execution::print);
+        new RunPlanText(plan).lines(change.display.display()).forEach(execution::print);
         plan.obstacle()
+                .map(RefusalText::of)
                 .ifPresent(obstacle -> {
                     throw new Failure(ExitCodes.BLOCKED, obstacle + "\nNothing has been changed.");
                 });
         if (change.plan.isGiven()) {
-            print(change.format.render(plan::reports));
+            print(change.format.render(new RunPlanText(plan)::reports));
             return ExitCodes.of(plan.verdict());
         }
         // `HostWork.of` refuses manual work without a terminal. With --no-wait the command ends

@@ -3,8 +3,7 @@ package io.systole.cli.maintenance;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
-import io.systole.control.execution.MaintenanceRequests;
-import java.util.Optional;
+import io.systole.control.output.ProgressText;
 import picocli.CommandLine;
 
 /// `systole maintenance status`: shows the progress of the current maintenance run.
@@ -20,9 +19,7 @@ final class MaintenanceStatusCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        new MaintenanceRequests(connect(), /* reason= */ Optional.empty())
-                .status()
-                .forEach(out()::println);
+        ProgressText.ofRun(connect()).forEach(out()::println);
         return CommandLine.ExitCode.OK;
     }
 }

@@ -10,6 +10,7 @@ import io.systole.control.balance.BalancePlan;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.load.ClusterLoad;
+import io.systole.control.preview.BalancePlanText;
 import io.systole.control.request.Progress;
 import io.systole.control.view.ClusterView;
 import java.time.Instant;
@@ -43,7 +44,7 @@ public final class BalanceCommand extends ClusterCommand {
         var execution = new RequestExecution(cluster, change, this);
         // With --plan and JSON or YAML, the data replaces these lines.
         if (!change.plan.isGiven() || !change.format.isData())
-            plan.lines().forEach(execution::print);
+            new BalancePlanText(plan).lines().forEach(execution::print);
         if (change.plan.isGiven())
             return finish(plan, plan.moves().isEmpty() ? CommandLine.ExitCode.OK : ExitCodes.LIVE);
         // The JSON or YAML output has the moves that were made, and the load after them.

@@ -6,13 +6,15 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.command.Terminal;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.execution.OperatedCluster.Event;
-import io.systole.control.execution.ProgressWatcher;
 import io.systole.control.execution.RequestSubmission;
 import io.systole.control.execution.RequestSubmission.Checked;
-import io.systole.control.plan.PlanReport;
+import io.systole.control.output.ProgressText;
+import io.systole.control.output.ProgressWatcher;
 import io.systole.control.plan.WhatIf;
+import io.systole.control.preview.ChangePlanText;
+import io.systole.control.preview.PlanReport;
+import io.systole.control.preview.RefusalText;
 import io.systole.control.request.ChangePlan;
-import io.systole.control.request.ChangePlanText;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
 import io.systole.control.text.Display;
@@ -88,7 +90,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
         watcher.scope().add(request, cluster.document());
         // An objection means that there is nothing to change, as for a host that is drained
         // already. The command still waits for the result.
-        Optional<String> objection = request.advisedObjection(cluster.snapshot(), isForced());
+        Optional<String> objection = RefusalText.objection(request, cluster.snapshot(), isForced());
         objection.ifPresent(this::print);
         if (objection.isEmpty()) {
             if (!awaitReady(request, deadline))
@@ -114,9 +116,9 @@ public final class RequestExecution implements RequestSubmission.Requester {
         if (request.needsCurrentReports()) cluster.cluster().repeatPrechecks();
         ChangePlan plan =
                 ChangePlan.of(cluster.snapshot(), request, options.reason.given(), isForced());
-        Optional<String> refusal = plan.refusal(request, isForced());
+        var refusal = plan.refusal(request, isForced());
         // The refusal is shortened, because the plan is printed with it.
-        refusal.map(it -> request.besidePlan(plan, it)).ifPresent(this::print);
+        refusal.map(it -> RefusalText.besidePlan(it, request, plan)).ifPresent(this::print);
         standardOut.print(
                 options.format.render(
                         () -> PlanReport.of(plan.before(), WhatIf.of(request)),
@@ -188,7 +190,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
     }
 
     private static void fail(RequestSubmission.Rejection rejection) {
-        String why = rejection.sentence();
+        String why = RefusalText.of(rejection.reason());
         throw switch (rejection.kind()) {
             case HOPELESS -> new Failure(ExitCodes.BLOCKED, why + "\nNothing has been changed.");
             case REFUSED_BY_CLUSTER -> new Failure(ExitCodes.FAILED, why);
@@ -243,7 +245,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
         watcher.scope().add(request, cluster.document());
         try (var _ = new InterruptMessage(request.continuationMessage())) {
             int exitCode =
-                    switch (watcher.untilChecked(request::progress, deadline)) {
+                    switch (watcher.untilChecked(it -> ProgressText.of(request, it), deadline)) {
                         case Progress.Done(var sentence) -> {
                             print(sentence);
                             yield CommandLine.ExitCode.OK;

@@ -4,8 +4,8 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Value;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.request.Request;
-import io.systole.control.text.NameLookup;
 import java.util.List;
 import java.util.function.Function;
 

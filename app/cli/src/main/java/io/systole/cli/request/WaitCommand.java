@@ -7,7 +7,7 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.OutputFormat;
-import io.systole.control.execution.IdleWait;
+import io.systole.control.output.IdleWait;
 import io.systole.control.status.ClusterProblem;
 import io.systole.control.text.Display;
 import java.util.List;

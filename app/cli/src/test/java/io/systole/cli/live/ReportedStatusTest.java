@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
+import io.systole.control.output.WhyReport;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
@@ -15,7 +16,6 @@ import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
-import io.systole.control.why.WhyReport;
 import io.systole.control.workflow.FailedCheckNotes;
 import io.systole.control.workflow.PendingChanges;
 import io.systole.model.NodeName;

@@ -1,9 +1,7 @@
 package io.systole.control.balance;
 
 import io.systole.control.load.HostLoad;
-import io.systole.control.text.ImpactText;
 import io.systole.control.view.ClusterView;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -20,19 +18,5 @@ public record BalancePlan(
     /// @param moved VMs that have been moved already
     public static BalancePlan of(ClusterView view, int mostMoves, Set<String> moved) {
         return BalancePlanner.plan(view, /* isAutomatic= */ false, mostMoves, moved);
-    }
-
-    public List<String> lines() {
-        var lines = new ArrayList<String>();
-        lines.add(
-                moves.isEmpty()
-                        ? "Nothing to move."
-                        : ImpactText.count(
-                                moves.stream().mapToLong(it -> 1L + it.companions().size()).sum(),
-                                /* outages= */ 0,
-                                /* doubts= */ 0));
-        moves.forEach(it -> lines.add("  " + it.sentence()));
-        lines.addAll(notes);
-        return lines;
     }
 }

@@ -4,10 +4,6 @@ import io.systole.cib.document.Element;
 import io.systole.control.edit.Drain;
 import io.systole.control.plan.RunPlan;
 import io.systole.control.request.ChangePlan;
-import io.systole.control.text.HostStateText;
-import io.systole.control.text.MaintenanceText;
-import io.systole.control.text.ShutdownText;
-import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.LiveReturn;
 import io.systole.control.workflow.MaintenanceRun;
@@ -15,7 +11,6 @@ import io.systole.control.workflow.MaintenanceRun.State;
 import io.systole.control.workflow.RunOptions;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -123,7 +118,7 @@ public final class MaintenanceRequests {
 
     /// Resumes the run. This is refused if the run waits for the operator's consent to an interruption.
     public Optional<String> resume() {
-        return MaintenanceText.unaccepted(cluster.document())
+        return RunOptions.missingConsent(cluster.document())
                 .or(() -> changeRun(hasSamePause(), MaintenanceRun::resumed));
     }
 
@@ -139,7 +134,7 @@ public final class MaintenanceRequests {
     private Predicate<Element> hasSamePause() {
         return hasSame(it -> MaintenanceRun.of(it).containsValue(State.PAUSED))
                 .and(hasSame(RunOptions::pausedFor))
-                .and(hasSame(MaintenanceText::unaccepted));
+                .and(hasSame(RunOptions::missingConsent));
     }
 
     /// Returns a test whether a CIB agrees with [#seen] in this property.
@@ -159,26 +154,5 @@ public final class MaintenanceRequests {
         return cluster.changeWhile(isValid, request)
                 .refusal()
                 .map("Refused: %s. See: systole maintenance status"::formatted);
-    }
-
-    /// Returns the progress of the run, a line for each host.
-    public List<String> status() {
-        Snapshot now = cluster.snapshot();
-        var run = MaintenanceRun.of(now.document());
-        if (run.isEmpty()) return List.of(NO_RUN);
-        var lines = new ArrayList<String>();
-        run.forEach((host, state) -> {
-            lines.add(MaintenanceText.host(now, host, state));
-            if (state == State.DRAINING
-                    && cluster.view().host(host) instanceof HostState.Blocked blocked)
-                lines.add(HostStateText.blocked(host, blocked));
-            // Warn about an empty host that the quorum needs, or may need.
-            if (!state.isOver()
-                    && cluster.view().host(host) instanceof HostState.Empty
-                    && !cluster.view().shutdown(host).isHarmless())
-                lines.add(ShutdownText.ofEmpty(host, cluster.view().shutdown(host)));
-        });
-        MaintenanceText.next(now).ifPresent(lines::add);
-        return lines;
     }
 }

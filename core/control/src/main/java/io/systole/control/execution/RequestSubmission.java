@@ -4,6 +4,7 @@ import io.systole.control.ClusterReply;
 import io.systole.control.execution.RequestSubmission.Rejection.Kind;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Request;
+import io.systole.control.request.RequestRefusal;
 import io.systole.control.request.ShutDownCluster;
 import io.systole.control.view.Snapshot;
 import io.systole.control.view.UnfinishedMigrations.Danger;
@@ -18,8 +19,8 @@ public final class RequestSubmission {
     private final Optional<String> reason;
     private final Requester requester;
 
-    /// Whether the plan, and not the cluster, has refused the request.
-    private boolean isHopeless;
+    /// Present if the plan, and not the cluster, has refused the request.
+    private Optional<Rejection> byPlan = Optional.empty();
 
     private RequestSubmission(
             OperatedCluster cluster,
@@ -35,7 +36,7 @@ public final class RequestSubmission {
     /// A request with its plan.
     ///
     /// @param refusal why the request can't have its effect
-    public record Checked(Request request, ChangePlan plan, Optional<String> refusal) {}
+    public record Checked(Request request, ChangePlan plan, Optional<RequestRefusal> refusal) {}
 
     /// The submitter of a request: the command line, or a call of the API.
     public interface Requester {
@@ -52,7 +53,11 @@ public final class RequestSubmission {
     }
 
     /// The reason why a request has changed nothing.
-    public record Rejection(Kind kind, String sentence) {
+    public record Rejection(Kind kind, RequestRefusal reason) {
+        Rejection(Kind kind, String sentence) {
+            this(kind, new RequestRefusal.Stated(sentence));
+        }
+
         public enum Kind {
             /// The plan shows that the request would not work, or would do harm.
             HOPELESS,
@@ -76,13 +81,11 @@ public final class RequestSubmission {
             case ClusterReply.Accepted _ -> Optional.empty();
             case ClusterReply.Outdated _ ->
                     Optional.of(new Rejection(Kind.BUSY, "The configuration keeps changing."));
+            case ClusterReply.Refused _ when submission.byPlan.isPresent() -> submission.byPlan;
             case ClusterReply.Refused(var cause) ->
                     Optional.of(
-                            submission.isHopeless
-                                    ? new Rejection(Kind.HOPELESS, cause)
-                                    : new Rejection(
-                                            Kind.REFUSED_BY_CLUSTER,
-                                            "The cluster refused it: " + cause));
+                            new Rejection(
+                                    Kind.REFUSED_BY_CLUSTER, "The cluster refused it: " + cause));
         };
     }
 
@@ -105,7 +108,7 @@ public final class RequestSubmission {
         if (danger.isPresent())
             return cluster.awaitMigrations(plan.changed())
                     ? attempt()
-                    : hopeless(danger.get().refusal() + ".");
+                    : hopeless(new RequestRefusal.Stated(danger.get().refusal() + "."));
         // If the operator was asked, time has passed, so plan again.
         if (requester.getConsent(plan, plan.needingConsent(request)))
             return new ClusterReply.Outdated();
@@ -121,8 +124,8 @@ public final class RequestSubmission {
                 : cluster.change(now.document(), plan.changed());
     }
 
-    private ClusterReply hopeless(String sentence) {
-        isHopeless = true;
-        return new ClusterReply.Refused(sentence);
+    private ClusterReply hopeless(RequestRefusal refusal) {
+        byPlan = Optional.of(new Rejection(Kind.HOPELESS, refusal));
+        return new ClusterReply.Refused("the plan rules it out");
     }
 }

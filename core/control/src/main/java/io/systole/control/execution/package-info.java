@@ -1,4 +1,4 @@
-/// Carries out requests in a cluster: submits them, follows their progress, and waits until the cluster is idle.
+/// Carries out requests in a cluster: submits them, and collects the events that follow.
 ///
 /// The same code serves the command line and the API, on live and simulated clusters.
 @NullMarked

@@ -2,17 +2,16 @@ package io.systole.control.output;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.text.Display;
 import io.systole.control.text.HostStateText;
-import io.systole.control.text.NameLookup;
 import io.systole.control.text.WhyText;
 import io.systole.control.text.WrappedText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.control.why.PlacementExplainer;
-import io.systole.control.why.WhyReport;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;

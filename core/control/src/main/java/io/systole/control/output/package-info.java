@@ -1,4 +1,4 @@
-/// The output of `status`, `why` and `why-not`, which both the command line and `systoled` compute.
+/// The output of `status`, `why` and `why-not`, and what commands report while they wait.
 @NullMarked
 package io.systole.control.output;
 

@@ -4,17 +4,13 @@ import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
-import io.systole.control.report.MissedPrecheck;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.ChangePlan.OverriddenPin;
 import io.systole.control.request.ChangePlan.Verdict;
-import io.systole.control.request.ChangePlanText;
-import io.systole.control.request.DrainForecast;
 import io.systole.control.request.DrainHosts;
 import io.systole.control.request.Request;
+import io.systole.control.request.RequestRefusal;
 import io.systole.control.request.UndrainHosts;
-import io.systole.control.text.Display;
-import io.systole.control.text.ImpactText;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.RunOptions;
@@ -25,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The plan of a maintenance run. Each host's turn is a drain, and a refill that moves its resources back. A turn is planned from
@@ -34,7 +29,7 @@ import java.util.stream.Stream;
 /// @param isForced the operator overrides the prechecks for the run's drains
 public record RunPlan(List<Turn> turns, boolean isForced) {
     public record Turn(NodeName host, ChangePlan drain, ChangePlan refill) {
-        private Stream<String> interrupted() {
+        public Stream<String> interrupted() {
             return Stream.of(drain, refill)
                     .flatMap(it -> it.outages().stream())
                     .map(Outage::resource);
@@ -98,114 +93,17 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
     }
 
     /// Returns why the run would get stuck at a host: it can't be emptied, fails a precheck, or can't be shut down safely.
-    public Optional<String> obstacle() {
+    public Optional<RequestRefusal> obstacle() {
         return turns.stream()
-                .flatMap(it -> obstacle(it.drain(), List.of(it.host())).stream())
+                .flatMap(it -> obstacle(it.drain(), Request.drain(it.host())).stream())
                 .findFirst();
     }
 
-    private Optional<String> obstacle(ChangePlan drain, List<NodeName> host) {
-        return DrainForecast.obstacles(drain, host)
-                .map(it -> drain.withDefects(it, new DrainHosts(host, Optional.empty())))
-                .or(() -> isForced ? Optional.empty() : drain.precheckRefusal())
-                .or(() -> DrainForecast.quorum(drain, host).stream().findFirst());
-    }
-
-    /// Returns the plan as text: each drain, each refill that has outages, and then the warnings.
-    public List<String> lines(Display display) {
-        var lines = new ArrayList<String>();
-        for (Turn turn : turns) {
-            lines.add(
-                    turn.host()
-                            + ": "
-                            + new ChangePlanText(turn.drain()).render(display).stripTrailing());
-            lines.addAll(
-                    DrainForecast.cannotReturn(
-                            turn.refill().before(),
-                            turn.refill().schedule(),
-                            turn.host(),
-                            Drain.ran(turn.refill().before().document(), turn.host())));
-            if (!turn.refill().outages().isEmpty())
-                lines.add(
-                        "%s, when it is back: %s"
-                                .formatted(
-                                        turn.host(),
-                                        new ChangePlanText(turn.refill()).render(display).strip()));
-        }
-        long outages = turns.stream().flatMap(Turn::interrupted).count();
-        if (turns.size() > 1 && outages > 1) lines.add("In total: %d outages.".formatted(outages));
-        turns.stream()
-                .flatMap(it -> it.drain().problems().stream())
-                .distinct()
-                .forEach(it -> lines.add(it.sentence()));
-        turns.stream()
-                .flatMap(it -> new ChangePlanText(it.drain()).postCopyWarnings())
-                .distinct()
-                .forEach(lines::add);
-        turns.stream()
-                .flatMap(it -> new ChangePlanText(it.drain()).awaitedJobs())
-                .distinct()
-                .forEach(lines::add);
-        turns.stream()
-                .flatMap(it -> new ChangePlanText(it.drain()).capacityWarnings())
-                .distinct()
-                .forEach(lines::add);
-        DrainForecast.duration(
-                        turns.stream().flatMap(it -> Stream.of(it.drain(), it.refill())).toList())
-                .ifPresent(lines::add);
-        var missed = turns.stream().flatMap(it -> it.drain().missedPrechecks().stream()).toList();
-        MissedPrecheck.warnings(missed).forEach(it -> lines.add(it.sentence()));
-        for (Turn turn : turns)
-            turn.drain().overriddenPins().forEach(it -> lines.add(it.describe()));
-        return lines;
-    }
-
-    /// Returns a report of each host's drain.
-    public List<PlanReport> reports() {
-        return turns.stream()
-                .map(it -> PlanReport.of(it.drain().before(), WhatIf.of(Request.drain(it.host()))))
-                .toList();
-    }
-
-    /// Returns the whole run in one report: the steps of each drain, and of each refill that has outages. The time includes all
-    /// refills, but not the work on the hosts.
-    public PlanReport report(Snapshot cluster) {
-        var parts = new ArrayList<>(reports());
-        long takes = parts.stream().mapToLong(PlanReport::takes).sum();
-        for (Turn turn : turns) {
-            PlanReport refill =
-                    PlanReport.of(
-                            turn.refill().before(),
-                            WhatIf.of(
-                                    new UndrainHosts(List.of(turn.host()), /* isAlone= */ false)));
-            takes += refill.takes();
-            if (!turn.refill().outages().isEmpty()) parts.add(refill);
-        }
-        if (parts.isEmpty())
-            return PlanReport.of(cluster, new WhatIf(List.of(), List.of(), List.of()));
-        List<PlanReport.PlannedStep> steps = joined(parts, PlanReport::steps);
-        List<PlanReport.PlannedOutage> outages = joined(parts, PlanReport::outages);
-        return new PlanReport(
-                verdict(),
-                ImpactText.count(
-                        steps.stream().filter(it -> it.how() == PlanReport.Manner.LIVE).count(),
-                        outages.size(),
-                        /* doubts= */ 0),
-                takes,
-                steps,
-                outages,
-                joined(parts, PlanReport::blockers),
-                /* refusals= */ obstacle().stream().toList(),
-                /* cancelled= */ List.of(),
-                joined(parts, PlanReport::pinned),
-                joined(parts, PlanReport::notes),
-                /* changes= */ List.of(),
-                /* command= */ Optional.empty(),
-                parts.getLast().after());
-    }
-
-    private static <T> List<T> joined(List<PlanReport> parts, Function<PlanReport, List<T>> list) {
-        return parts.stream().flatMap(it -> list.apply(it).stream()).toList();
+    private Optional<RequestRefusal> obstacle(ChangePlan plan, DrainHosts drain) {
+        return drain.obstacles(plan)
+                .map(it -> plan.withDefects(it, drain))
+                .or(() -> plan.precheckRefusal().filter(_ -> !isForced).flatMap(RequestRefusal::of))
+                .or(() -> drain.neededHosts(plan).findFirst());
     }
 
     // ---- Consent.

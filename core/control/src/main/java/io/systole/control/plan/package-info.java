@@ -1,4 +1,4 @@
-/// Simulates requests and failures through all transitions that they lead to, and estimates a timetable.
+/// Combines several requests: the turns of a maintenance run, and requests with simulated failures.
 @NullMarked
 package io.systole.control.plan;
 

@@ -129,7 +129,7 @@ public record AddVms(
 
     /// Refuses the request if the cluster would start a running guest a second time, or stop it.
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
         List<String> running =
                 vms.stream().filter(it -> it.host().isPresent()).map(NewVm::id).toList();
         if (running.isEmpty()) return Optional.empty();
@@ -138,7 +138,7 @@ public record AddVms(
                 .option("enable-startup-probes")
                 .map(LenientParser::isTrue)
                 .orElse(true))
-            return Optional.of(
+            return RequestRefusal.of(
                     "With enable-startup-probes=false the cluster would not find %s, and start a second copy. Remove that option."
                             .formatted(NameList.and(running)));
         return plan.impact().outages().stream()
@@ -146,7 +146,8 @@ public record AddVms(
                 .findFirst()
                 .map(it ->
                         "%s can't be adopted: the cluster would stop it on %s. Remove the cause, or shut the guest down first."
-                                .formatted(it.resource(), it.from()));
+                                .formatted(it.resource(), it.from()))
+                .flatMap(RequestRefusal::of);
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Builds the notes and refusals of a [ChangePlan] for the migrations that a backup or a block job holds up.
-record AwaitedDiskJobs(ChangePlan plan) {
+public record AwaitedDiskJobs(ChangePlan plan) {
     /// Returns the jobs of the VMs that the plan migrates away from the job's host.
     private List<VmFinding> delayingJobs() {
         return plan.before().reports().prechecks().findings().stream()
@@ -26,7 +26,7 @@ record AwaitedDiskJobs(ChangePlan plan) {
                                 && job.host().equals(Optional.of(it.from())));
     }
 
-    Stream<String> notes() {
+    public Stream<String> notes() {
         return delayingJobs().stream().map(it -> it.sentence() + " " + it.advice());
     }
 

@@ -6,8 +6,8 @@ import io.systole.cib.status.RecordedMigration;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.migration.AbortPolicy;
-import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
@@ -85,7 +85,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
 
     /// Refuses if the migration can't be aborted, or if a pin would move the resource all the same.
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
         Snapshot cluster = plan.before();
         Element document = cluster.document();
         Optional<String> obstacle = runningDeparture(document).flatMap(it -> obstacle(it, plan));
@@ -99,7 +99,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
             // still wait for the result, so systoled keeps supervising the migration. Otherwise the
             // DC has changed and waits for nothing, and only the operator can end the migration.
             if (kind.isPresent() && !AbortPolicy.mayBeHiddenOn(host, vm, document))
-                return Optional.of(
+                return RequestRefusal.of(
                         "The new DC can't see whether %s is migrating. If it is, end that %s."
                                 .formatted(vm, kind.get().tool().abortAdvice(host)));
             // Judge by the VM and its host, because this migration has no record.
@@ -109,8 +109,9 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
                             .map(Obstacle::reason)
                             .or(() -> pinObstacle(host, plan));
         }
-        return obstacle.map(
-                why -> "The migration of %s can't be cancelled: %s.".formatted(resource, why));
+        return obstacle.map(why ->
+                        "The migration of %s can't be cancelled: %s.".formatted(resource, why))
+                .flatMap(RequestRefusal::of);
     }
 
     @Override

@@ -5,14 +5,13 @@ import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.migration.AbortPolicy;
 import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedPrecheck;
-import io.systole.control.text.HostStateText;
-import io.systole.control.text.NameLookup;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ForcedMigrations;
 import io.systole.model.InstanceName;
@@ -21,6 +20,7 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.UncertainVm;
+import io.systole.scheduler.observe.PrimitiveState.FailedMigration;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
@@ -36,7 +36,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The effects of a [Request], computed before the cluster is changed. The command line and the API use them to refuse the request,
-/// or to ask for consent. [ChangePlanText] describes them.
+/// or to ask for consent. `ChangePlanText` describes them.
 ///
 /// @param before  the cluster without the change
 /// @param changed the CIB with the change
@@ -133,11 +133,11 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                         new HeldResource(
                                                 it.id(),
                                                 host,
-                                                HostStateText.failed(it.failedMigrations()))));
+                                                FailedMigration.describe(it.failedMigrations()))));
     }
 
     /// Returns the running migrations that the change cancels. Only `systoled` can abort them; the scheduler would finish them.
-    static Stream<RunningMigration> cancelled(Snapshot before, Element changed) {
+    public static Stream<RunningMigration> cancelled(Snapshot before, Element changed) {
         Snapshot after = before.with(changed);
         return AbortPolicy.candidates(before).stream()
                 .filter(it ->
@@ -147,7 +147,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// Whether `systoled` has reported from the source host, and so can abort the migration.
-    static boolean isSupervised(RunningMigration migration, Snapshot cluster) {
+    public static boolean isSupervised(RunningMigration migration, Snapshot cluster) {
         return cluster.reports().prechecks().boot(migration.source()).isPresent();
     }
 
@@ -158,7 +158,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// Returns the reported defects of the target, such as a missing disk, that prevent a requested move.
-    List<MigrationProblem> defectsOfMove(String resource, NodeName target) {
+    public List<MigrationProblem> defectsOfMove(String resource, NodeName target) {
         List<String> parts = NameLookup.parts(changed, resource);
         // Nothing is returned unless the changed CIB requests this move, and the target has defects
         // now. Defects that end with the running work, such as a backup, are left out.
@@ -218,7 +218,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// Whether a part of the resource migrates away from the host, or is stopped there.
-    boolean leaves(String resource, NodeName host) {
+    public boolean leaves(String resource, NodeName host) {
         List<String> parts = NameLookup.parts(changed, resource);
         return impact.live().stream()
                         .anyMatch(it -> it.from().equals(host) && parts.contains(it.resource()))
@@ -281,26 +281,30 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     /// job. `--force` overrides all but the request's own.
     ///
     /// @param isForced the operator overrides the prechecks
-    public Optional<String> refusal(Request request, boolean isForced) {
+    public Optional<RequestRefusal> refusal(Request request, boolean isForced) {
         if (ClusterShutdown.isInForce(before.document()) && request instanceof MigrateResource)
-            return Optional.of(
+            return RequestRefusal.of(
                     "The cluster is shut down. To start it again: "
                             + new CancelShutdown().command());
         return request.refusal(this)
                 .map(it -> request instanceof DrainHosts drain ? withDefects(it, drain) : it)
                 .or(() ->
-                        isForced || !request.needsPrechecks()
+                        isForced
                                 ? Optional.empty()
-                                : precheckRefusal())
+                                : overridable(request).flatMap(RequestRefusal::of));
+    }
+
+    private Optional<String> overridable(Request request) {
+        return (request.needsPrechecks() ? precheckRefusal() : Optional.<String>empty())
                 // A request without prechecks, such as a stop, can lose data too.
-                .or(() -> isForced ? Optional.empty() : new GuestLosses(this).ofData())
-                .or(() -> isForced ? Optional.empty() : new AwaitedDiskJobs(this).refusal(request));
+                .or(new GuestLosses(this)::ofData)
+                .or(() -> new AwaitedDiskJobs(this).refusal(request));
     }
 
     /// Appends to the refusal of a drain the defects of other hosts that keep its VMs from leaving.
-    public String withDefects(String refusal, DrainHosts drain) {
+    public RequestRefusal withDefects(RequestRefusal refusal, DrainHosts drain) {
         List<MigrationProblem> defects = drain.defects(this);
-        return defects.isEmpty() ? refusal : refusal + "\n" + RefusalReasons.ofDefects(defects);
+        return defects.isEmpty() ? refusal : refusal.followedBy(RefusalReasons.ofDefects(defects));
     }
 
     /// Returns the first refusal for a blocking precheck problem, a loss of data or snapshots, or a backup or block job.
@@ -317,7 +321,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// Returns the stopped resources that start, each with its host.
-    Map<String, NodeName> starts() {
+    public Map<String, NodeName> starts() {
         return starts(schedule);
     }
 

@@ -43,9 +43,10 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
     }
 
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
-        return check.flatMap(
-                it -> it.obstacle(plan.after(), resource).or(() -> withoutScript(plan.before())));
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
+        return check.flatMap(it ->
+                        it.obstacle(plan.after(), resource).or(() -> withoutScript(plan.before())))
+                .flatMap(RequestRefusal::of);
     }
 
     /// Returns a refusal if a host may lack the script `check-guest`. Each monitor of the VM would fail on such a host.

@@ -1,7 +1,7 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.text.NameLookup;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.view.Snapshot;
 import java.util.Collections;
 import java.util.List;

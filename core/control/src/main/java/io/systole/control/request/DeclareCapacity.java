@@ -110,15 +110,15 @@ public record DeclareCapacity() implements Request {
     }
 
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
         List<String> unmeasured = unmeasured(plan.before());
         if (!unmeasured.isEmpty())
-            return Optional.of(
+            return RequestRefusal.of(
                     "The memory of %s is not known. It is measured under the policy continuity, by systoled on each host. Check `systole doctor`."
                             .formatted(NameList.and(unmeasured)));
         var overfilled = List.copyOf(plan.before().observe().memory().overfilled().keySet());
         if (!overfilled.isEmpty())
-            return Optional.of(
+            return RequestRefusal.of(
                     "The VMs on %s don't fit there. %s"
                             .formatted(NameList.and(overfilled), MemoryShortfall.REMEDY));
         var harmed =
@@ -128,7 +128,7 @@ public record DeclareCapacity() implements Request {
                         .toList();
         return harmed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
+                : RequestRefusal.of(
                         "The capacities would leave no place for %s. Give the hosts each utilization attribute that the resources have, and end all drains."
                                 .formatted(NameList.and(harmed)));
     }

@@ -26,8 +26,8 @@ public sealed interface DependencyRequest extends Request permits Depend, Separa
     }
 
     @Override
-    default Optional<String> refusal(ChangePlan plan) {
-        return obstacle(new DependencyGraph(plan.before().cib()));
+    default Optional<RequestRefusal> refusal(ChangePlan plan) {
+        return obstacle(new DependencyGraph(plan.before().cib())).flatMap(RequestRefusal::of);
     }
 
     /// Stores the reason in a cluster option. In a resource it would replace the reason for a pin or a stop.

@@ -3,15 +3,16 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.Drain;
 import io.systole.control.report.MigrationProblem;
-import io.systole.control.text.HostStateText;
+import io.systole.control.request.RequestRefusal.HostNeeded;
 import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ForcedMigrations;
 import io.systole.model.Behavior;
-import io.systole.model.NameList;
 import io.systole.model.NodeName;
-import io.systole.scheduler.outage.HeldResource;
+import io.systole.scheduler.storage.Replication;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -31,14 +32,48 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
     }
 
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
         boolean isCopyAtRisk =
                 !plan.before().policy().has(Behavior.KEEP_LAST_COPY)
                         && !plan.before().lastCopiesOn(hosts).isEmpty();
-        if (isCopyAtRisk) return DrainForecast.obstacles(plan, hosts);
+        if (isCopyAtRisk) return obstacles(plan);
         return isPartly
                 ? Optional.empty()
-                : DrainForecast.obstacles(plan, hosts).map(it -> withNextStep(it, plan));
+                : obstacles(plan).map(it -> it.followedBy(nextStep(plan)));
+    }
+
+    /// Returns why hosts can't be emptied, if that is certain. It is not certain for a host that waits for the retry or the
+    /// end of a migration.
+    public Optional<RequestRefusal> obstacles(ChangePlan plan) {
+        // Under the policy `pacemaker` nothing else would hold the copy.
+        List<Replication> copies = plan.before().lastCopiesOn(hosts);
+        if (!copies.isEmpty()) return Optional.of(new RequestRefusal.LastCopy(copies.getFirst()));
+        Snapshot after = plan.after();
+        // All transitions are simulated only if something may stay on its host: a held resource,
+        // a VM in doubt that needs an operator, or an unmanaged resource.
+        boolean mayStay =
+                !plan.impact().stays().isEmpty()
+                        || !plan.blockingDoubts().isEmpty()
+                        || after.observe().primitives().stream().anyMatch(it -> !it.managed());
+        if (!mayStay) return Optional.empty();
+        var finalView = ClusterView.atRest(after.atRest());
+        var obstacles = new LinkedHashMap<NodeName, HostState.Blocked>();
+        for (NodeName host : hosts)
+            if (finalView.host(host) instanceof HostState.Blocked blocked
+                    && !blocked.awaitsRetry()
+                    && !blocked.awaitsMigration()) obstacles.put(host, blocked);
+        return obstacles.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RequestRefusal.HostsBlocked(obstacles));
+    }
+
+    /// Returns the hosts that can't be shut down when they are empty.
+    public Stream<HostNeeded> neededHosts(ChangePlan plan) {
+        // The safety of a shutdown needs no plan, so `unsettled` saves a run of the scheduler.
+        var view = ClusterView.unsettled(plan.after());
+        return hosts.stream()
+                .map(it -> new HostNeeded(it, view.shutdown(it)))
+                .filter(it -> !it.shutdown().isHarmless());
     }
 
     @Override
@@ -46,7 +81,7 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         return view.snapshot()
                 .resyncBefore(hosts)
                 .filter(_ -> !isPartly)
-                .<Progress>map(it -> new Progress.UnderWay(HostStateText.awaitingResync(it)))
+                .<Progress>map(it -> new Progress.UnderWay(it.describeWait()))
                 .orElseGet(() -> Request.super.ready(view));
     }
 
@@ -61,47 +96,16 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         return objection(document).filter(_ -> !isForced);
     }
 
-    private String withNextStep(String refusal, ChangePlan plan) {
-        if (plan.after().observe().isAllOnStandby()) return refusal + "\n" + WHOLE_CLUSTER;
-        return "%s\nTo move the other VMs anyway: %s --partly".formatted(refusal, command());
-    }
-
-    /// Shortens the refusal for a reader who has just seen the plan. The plan has shown why resources stay, so the refusal
-    /// only names them. It keeps its full text if a VM is in doubt, which the short form does not mention.
-    @Override
-    public String besidePlan(ChangePlan plan, String refusal) {
-        var stays = plan.impact().stays().stream().filter(it -> hosts.contains(it.node())).toList();
-        Optional<String> fullText = refusal(plan);
-        if (stays.isEmpty()
-                || !plan.impact().doubts().isEmpty()
-                || fullText.isEmpty()
-                || !plan.before().lastCopiesOn(hosts).isEmpty()) return refusal;
-        String brief =
-                withNextStep(
-                        "%s can NOT be emptied: %s %s there."
-                                .formatted(
-                                        NameList.and(
-                                                stays.stream()
-                                                        .map(HeldResource::node)
-                                                        .distinct()
-                                                        .toList()),
-                                        NameList.and(
-                                                stays.stream()
-                                                        .map(HeldResource::resource)
-                                                        .toList()),
-                                        stays.size() == 1 ? "stays" : "stay"),
-                        plan);
-        return refusal.replace(fullText.get(), brief);
+    private String nextStep(ChangePlan plan) {
+        if (plan.after().observe().isAllOnStandby()) return WHOLE_CLUSTER;
+        return "To move the other VMs anyway: %s --partly".formatted(command());
     }
 
     @Override
     public List<String> notes(ChangePlan plan) {
-        if (plan.after().observe().isAllOnStandby())
-            return plan.impact().stays().isEmpty() ? List.of(WHOLE_CLUSTER) : List.of();
-        return Stream.concat(
-                        DrainForecast.duration(List.of(plan)).stream(),
-                        DrainForecast.quorum(plan, hosts).stream())
-                .toList();
+        return plan.after().observe().isAllOnStandby() && plan.impact().stays().isEmpty()
+                ? List.of(WHOLE_CLUSTER)
+                : List.of();
     }
 
     @Override
@@ -142,7 +146,7 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
 
     @Override
     public Progress progress(ClusterView view) {
-        return DrainForecast.progress(view, hosts);
+        return DrainStage.of(view, hosts).progress("");
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// Builds the refusals and warnings of a [ChangePlan] that would make a guest lose data, such as its TPM state. They are based on
 /// the [VmFinding]s that the hosts report.
-record GuestLosses(ChangePlan plan) {
+public record GuestLosses(ChangePlan plan) {
     private static final String OVERRIDE =
             "To do without that, stop, start, restart, relocate and drain take --force.";
 
@@ -105,7 +105,7 @@ record GuestLosses(ChangePlan plan) {
     }
 
     /// Returns the warnings for the plan, as sentences.
-    Stream<String> warnings() {
+    public Stream<String> warnings() {
         return findings()
                 .flatMap(it -> {
                     if (losesState(it)) return Stream.of("Warning: " + loss(it));

@@ -3,19 +3,19 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.edit.MigrationRule;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.report.MigrationProblem;
-import io.systole.control.text.Answers;
-import io.systole.control.text.HostStateText;
-import io.systole.control.text.NameLookup;
-import io.systole.control.text.WhyText;
+import io.systole.control.request.RequestRefusal.Explained;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.OperatorReasonText;
+import io.systole.control.why.Answers;
 import io.systole.control.why.PlacementExplainer;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.observe.PrimitiveState.FailedMigration;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
@@ -98,12 +98,14 @@ public record MigrateResource(String resource, NodeName target) implements Resou
 
     /// Refuses the request unless the resource would migrate live to the target, and stay there afterwards.
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
-        if (!defects(plan).isEmpty()) return Optional.of(RefusalReasons.ofDefects(defects(plan)));
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
+        if (!defects(plan).isEmpty())
+            return RequestRefusal.of(RefusalReasons.ofDefects(defects(plan)));
         List<String> parts = NameLookup.parts(plan.before().document(), resource);
         var impact = plan.impact();
         for (Outage outage : impact.outages())
-            if (parts.contains(outage.resource())) return Optional.of(whyNotLive(plan, outage));
+            if (parts.contains(outage.resource()))
+                return RequestRefusal.of(whyNotLive(plan, outage));
         boolean arrivesLive =
                 impact.live().stream()
                         .anyMatch(live ->
@@ -114,8 +116,7 @@ public record MigrateResource(String resource, NodeName target) implements Resou
         // under way in the changed CIB. The present cluster then explains why.
         if (!MigrationRule.isUnderWay(plan.changed(), resource))
             return Optional.of(
-                    WhyText.render(PlacementExplainer.whyNot(plan.before(), resource, target))
-                            .strip());
+                    new Explained(PlacementExplainer.whyNot(plan.before(), resource, target)));
         // The causes come from the plan with the request. The fix is searched in the present
         // cluster, without the request.
         var fix = Advisor.of(plan.before().afterRunningWork().schedule()).fixFor(resource, target);
@@ -125,8 +126,7 @@ public record MigrateResource(String resource, NodeName target) implements Resou
                         .whyNot(parts.getFirst(), target)
                         .map(it -> new AdvisedAnswer<>(it, fix));
         return Optional.of(
-                WhyText.render(Answers.whyNot(whyNot, OperatorReasonText.of(plan.before())))
-                        .strip());
+                new Explained(Answers.whyNot(whyNot, OperatorReasonText.of(plan.before()))));
     }
 
     /// Returns the progress. The request is under way for as long as its rule exists or the resource is not settled; after
@@ -154,7 +154,7 @@ public record MigrateResource(String resource, NodeName target) implements Resou
                                     failures.getFirst().wasRestarted()
                                             ? "was restarted, because post-copy may have left it paused"
                                             : "stays where it is",
-                                    HostStateText.failed(failures),
+                                    FailedMigration.describe(failures),
                                     failures.getFirst().nextTry()));
         return new Progress.Blocked(
                 "%s has not moved to %s. `systole why-not %s %s` shows the reason."

@@ -1,7 +1,7 @@
 package io.systole.control.request;
 
-import io.systole.control.text.HostStateText;
 import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import java.util.Optional;
 
@@ -33,6 +33,6 @@ public sealed interface Progress {
     /// Returns the progress of any request just after Pacemaker's start, when this host has not joined the cluster yet and
     /// its CIB does not show what runs where.
     static Progress notJoined() {
-        return new UnderWay("Wait a minute: " + HostStateText.NOT_JOINED + ".");
+        return new UnderWay("Wait a minute: " + HostState.NOT_JOINED + ".");
     }
 }

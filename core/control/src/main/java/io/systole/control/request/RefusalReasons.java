@@ -2,12 +2,11 @@ package io.systole.control.request;
 
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.MigrationRule;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.report.MigrationProblem;
-import io.systole.control.text.Answers;
-import io.systole.control.text.NameLookup;
-import io.systole.control.text.WhyText;
 import io.systole.control.view.OperatorReasonText;
 import io.systole.control.view.Snapshot;
+import io.systole.control.why.Answers;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.explain.WhyNot;
@@ -18,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The reasons for refusing a request that several kinds of [Request] share, as text for the operator.
+/// The reasons for refusing a request that several kinds of [Request] share.
 final class RefusalReasons {
     private RefusalReasons() {}
 
@@ -40,36 +39,35 @@ final class RefusalReasons {
     }
 
     /// Returns why a resource that is to be stopped would keep running.
-    static Optional<String> whyNotStopped(ChangePlan plan, String resource) {
+    static Optional<RequestRefusal> whyNotStopped(ChangePlan plan, String resource) {
         List<String> parts = NameLookup.parts(plan.before().document(), resource);
         boolean isStopped =
                 plan.impact().outages().stream()
                         .anyMatch(outage -> parts.contains(InstanceName.base(outage.resource())));
         if (isStopped || ActiveOnHost.hosts(plan.before().document(), resource).isEmpty())
             return Optional.empty();
-        return Optional.of(
-                "The cluster would not stop %s.\n%s"
-                        .formatted(
-                                resource,
-                                WhyText.render(
-                                                new Answers(
-                                                        Advisor.of(plan.schedule()).why(resource),
-                                                        /* whyNots= */ List.of(),
-                                                        /* choices= */ List.of(),
-                                                        /* impact= */ Optional.empty(),
-                                                        OperatorReasonText.of(plan.before())))
-                                        .strip()));
+        var answers =
+                new Answers(
+                        Advisor.of(plan.schedule()).why(resource),
+                        /* whyNots= */ List.of(),
+                        /* choices= */ List.of(),
+                        /* impact= */ Optional.empty(),
+                        OperatorReasonText.of(plan.before()));
+        return RequestRefusal.of("The cluster would not stop %s.".formatted(resource))
+                .map(it -> new RequestRefusal.Both(it, new RequestRefusal.Explained(answers)));
     }
 
     /// For a relocation, returns why the resource would not start on this host after its stop, or would not stay there.
-    static Optional<String> whyNotStartedOn(ChangePlan plan, String resource, NodeName host) {
+    static Optional<RequestRefusal> whyNotStartedOn(
+            ChangePlan plan, String resource, NodeName host) {
         Snapshot afterStop = RequestedStop.down(plan.after(), resource);
         return whyNotThere(afterStop, resource, host)
                 .or(() -> whyNotStaying(afterStop.afterTransition(), resource, host));
     }
 
     /// Returns why a moved resource would leave its new host as soon as the move's temporary location rule is removed.
-    static Optional<String> whyNotStaying(Snapshot arrived, String resource, NodeName host) {
+    static Optional<RequestRefusal> whyNotStaying(
+            Snapshot arrived, String resource, NodeName host) {
         return reasonsAgainst(
                         arrived.with(MigrationRule.end(arrived.document(), resource)),
                         resource,
@@ -83,17 +81,15 @@ final class RefusalReasons {
                                 + "."
                                 + answer.fix()
                                         .map(fix -> "\nTo keep it there: " + fix.brief())
-                                        .orElse(""));
+                                        .orElse(""))
+                .flatMap(RequestRefusal::of);
     }
 
-    private static Optional<String> whyNotThere(Snapshot cluster, String resource, NodeName host) {
+    private static Optional<RequestRefusal> whyNotThere(
+            Snapshot cluster, String resource, NodeName host) {
         return reasonsAgainst(cluster, resource, host)
-                .map(answer ->
-                        WhyText.render(
-                                        Answers.whyNot(
-                                                Optional.of(answer),
-                                                OperatorReasonText.of(cluster)))
-                                .strip());
+                .map(it -> Answers.whyNot(Optional.of(it), OperatorReasonText.of(cluster)))
+                .map(RequestRefusal.Explained::new);
     }
 
     /// Returns the reasons if the resource would not run on the host.

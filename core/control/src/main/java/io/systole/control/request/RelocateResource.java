@@ -32,7 +32,7 @@ public record RelocateResource(String resource, NodeName target) implements Reso
     }
 
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
         return RefusalReasons.whyNotStopped(plan, resource)
                 .or(() -> RefusalReasons.whyNotStartedOn(plan, resource, target));
     }

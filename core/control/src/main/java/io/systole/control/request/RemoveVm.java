@@ -4,11 +4,11 @@ import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Dependencies;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.edit.ReferenceRemover;
 import io.systole.control.edit.ResourceRelease;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
-import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import io.systole.model.NameList;
 import io.systole.scheduler.explain.ResourceChange;
@@ -102,10 +102,10 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
     }
 
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
         var observed = plan.before().observe();
         if (observed.metaAttribute(vm, "remote-node").isPresent())
-            return Optional.of(
+            return RequestRefusal.of(
                     "%s is a guest node. First run: pcs cluster node remove-guest %s"
                             .formatted(vm, vm));
         var doubt =
@@ -113,7 +113,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
                         .filter(it -> it.id().equals(vm))
                         .flatMap(it -> it.doubt().stream())
                         .findFirst();
-        if (doubt.isPresent()) return Optional.of(doubt.get().describe());
+        if (doubt.isPresent()) return RequestRefusal.of(doubt.get().describe());
         if (isStopping) return RefusalReasons.whyNotStopped(plan, vm);
         // The release switches off the cluster option that stops removed resources. Refuse if the
         // plan would stop the VM all the same.
@@ -122,7 +122,8 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
                 .findFirst()
                 .map(_ ->
                         "The cluster would stop %s, although %s would be switched off."
-                                .formatted(vm, ResourceRelease.option(plan.changed())));
+                                .formatted(vm, ResourceRelease.option(plan.changed())))
+                .flatMap(RequestRefusal::of);
     }
 
     @Override

@@ -2,9 +2,7 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
-import io.systole.control.edit.RequestedStops;
 import io.systole.control.report.MigrationProblem;
-import io.systole.control.status.CommandAdvice;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
@@ -57,20 +55,6 @@ public sealed interface Request
         return objection(document);
     }
 
-    /// Returns the objection for display, with the next step if it is that a resource does not run.
-    default Optional<String> advisedObjection(Snapshot cluster, boolean isForced) {
-        return objection(cluster.document(), isForced)
-                .map(text ->
-                        this instanceof ResourceRequest it
-                                        && text.equals(
-                                                RequestedStops.explain(
-                                                        cluster.document(), it.resource()))
-                                ? text
-                                        + " "
-                                        + new CommandAdvice(() -> cluster).toStart(it.resource())
-                                : text);
-    }
-
     /// Returns the reported defects that keep the VMs from moving as requested. `--force` overrides them.
     default List<MigrationProblem> defects(ChangePlan plan) {
         return List.of();
@@ -84,13 +68,8 @@ public sealed interface Request
     }
 
     /// Returns why the request is refused because of its plan, if it is.
-    default Optional<String> refusal(ChangePlan plan) {
+    default Optional<RequestRefusal> refusal(ChangePlan plan) {
         return Optional.empty();
-    }
-
-    /// Returns the refusal, shortened for a reader who has just seen the plan.
-    default String besidePlan(ChangePlan plan, String refusal) {
-        return refusal;
     }
 
     /// Whether the change is made at once, even if that may break another migration.
@@ -120,7 +99,7 @@ public sealed interface Request
         return false;
     }
 
-    /// Returns how far the cluster has come with the request.
+    /// Returns how far the cluster has come with the request. `ProgressText` adds the sentences about drained hosts.
     Progress progress(ClusterView view);
 
     /// Returns a message about what continues in the cluster if the command ends early.

@@ -1,6 +1,6 @@
 package io.systole.control.request;
 
-import io.systole.control.text.NameLookup;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.Restart;
 import io.systole.model.InstanceName;

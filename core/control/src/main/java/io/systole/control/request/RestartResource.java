@@ -38,7 +38,7 @@ public record RestartResource(String resource) implements ResourceRequest {
     }
 
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
         return RefusalReasons.whyNotStopped(plan, resource);
     }
 

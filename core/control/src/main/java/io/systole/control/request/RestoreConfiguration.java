@@ -39,10 +39,10 @@ public record RestoreConfiguration(String number, Element earlier, Element seen)
     }
 
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
         return CibValues.hasSameConfiguration(plan.before().document(), seen)
                 ? Optional.empty()
-                : Optional.of("The configuration has changed since this was shown.");
+                : RequestRefusal.of("The configuration has changed since this was shown.");
     }
 
     @Override

@@ -193,13 +193,14 @@ public record Separate(List<String> resources, Variant variant) implements Depen
     /// Also refuses `ALWAYS` if two resources would still share a host. Such a rule would stop one of them as soon as the
     /// scheduler no longer holds it in place.
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
-        Optional<String> obstacle = DependencyRequest.super.refusal(plan);
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
+        Optional<RequestRefusal> obstacle = DependencyRequest.super.refusal(plan);
         if (obstacle.isPresent() || variant != Variant.ALWAYS) return obstacle;
         return together(plan.after().atRest())
                 .map(
                         "The rule can't be met without an outage: %s. Leave out --always, or make another host available."
-                                ::formatted);
+                                ::formatted)
+                .flatMap(RequestRefusal::of);
     }
 
     @Override

@@ -62,7 +62,7 @@ public record ShutDownCluster(boolean powersOff, Optional<Duration> within) impl
     }
 
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
         if (within.isEmpty()) return Optional.empty();
         Duration least =
                 new ShutdownDuration(plan.before())
@@ -75,7 +75,8 @@ public record ShutDownCluster(boolean powersOff, Optional<Duration> within) impl
                                         text(least),
                                         text(ShutdownDuration.SHORTEST_STOP),
                                         new ShutDownCluster(powersOff, Optional.of(least))
-                                                .command()));
+                                                .command()))
+                .flatMap(RequestRefusal::of);
     }
 
     @Override

@@ -2,10 +2,10 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.edit.RequestedStops;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
-import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
-import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public record StopResource(String resource) implements ResourceRequest {
     }
 
     @Override
-    public Optional<String> refusal(ChangePlan plan) {
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
         return RefusalReasons.whyNotStopped(plan, resource);
     }
 

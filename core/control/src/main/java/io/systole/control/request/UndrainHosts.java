@@ -3,8 +3,8 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.report.MigrationProblem;
-import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
@@ -76,14 +76,12 @@ public record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Req
 
     @Override
     public List<String> notes(ChangePlan plan) {
-        var notes = new ArrayList<String>();
-        if (!isAlone) notes.addAll(DrainForecast.leftElsewhere(plan, hosts));
-        MaintenanceRun.current(plan.before().document())
+        return MaintenanceRun.current(plan.before().document())
                 .filter(it ->
                         MaintenanceRun.of(plan.changed()).get(it) == MaintenanceRun.State.SKIPPED)
                 .map("The maintenance run skips %s: the work on it is not finished."::formatted)
-                .ifPresent(notes::add);
-        return notes;
+                .stream()
+                .toList();
     }
 
     /// Waits until the hosts have joined, because no resource can be moved back before that.

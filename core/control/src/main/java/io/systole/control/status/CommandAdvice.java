@@ -1,8 +1,8 @@
 package io.systole.control.status;
 
+import io.systole.control.edit.NameLookup;
 import io.systole.control.edit.RequestedStops;
 import io.systole.control.edit.TargetRole;
-import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.InstanceName;

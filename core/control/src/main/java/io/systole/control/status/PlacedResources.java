@@ -18,7 +18,6 @@ import io.systole.control.report.MigrationProgress;
 import io.systole.control.status.PlacedResource.Kind;
 import io.systole.control.status.PlacedResource.Migration;
 import io.systole.control.status.PlacedResource.State;
-import io.systole.control.text.HostStateText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ServiceCheck;
@@ -32,6 +31,7 @@ import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.observe.PrimitiveState.FailedMigration;
 import io.systole.scheduler.observe.UnconfirmedFailureState;
 import io.systole.scheduler.service.ServiceHealth;
 import io.systole.scheduler.storage.StorageOutage;
@@ -353,7 +353,7 @@ final class PlacedResources {
                         .filter(it -> isOnDrainedHost && view.isSettled() && it.isAfter(now))
                         .min(Comparator.naturalOrder());
         return Optional.of(
-                HostStateText.failed(failures)
+                FailedMigration.describe(failures)
                         + next.map(it -> "; next attempt at " + it).orElse(""));
     }
 

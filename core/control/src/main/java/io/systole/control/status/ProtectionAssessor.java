@@ -46,7 +46,7 @@ final class ProtectionAssessor {
     /// Returns the verdict for the first problem that is found. The problems are tested from the most serious to the least.
     Protection verdict(List<VmFinding> findings) {
         if (!CibValues.isAnyHostOnline(snapshot.document()))
-            return atRisk(HostStateText.NOT_JOINED, "Check again in a minute, or on another host.");
+            return atRisk(HostState.NOT_JOINED, "Check again in a minute, or on another host.");
         return stray(StrayGuest::runsTwice)
                 .map(it -> it.with(Urgency.EMERGENCY))
                 .or(() -> ShutdownStatus.of(snapshot))

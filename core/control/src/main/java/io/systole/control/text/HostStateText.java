@@ -10,8 +10,7 @@ import io.systole.control.workflow.MaintenanceRun;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.UncertainVm;
-import io.systole.scheduler.observe.PrimitiveState;
-import io.systole.scheduler.storage.Replication;
+import io.systole.scheduler.observe.PrimitiveState.FailedMigration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,9 +20,6 @@ import java.util.stream.Collectors;
 
 /// Describes a [HostState] in sentences, with the reasons why a host can't be emptied and the next step.
 public final class HostStateText {
-    /// The message for the time just after Pacemaker's start, when the host's CIB has no status even if resources run elsewhere.
-    public static final String NOT_JOINED =
-            "this host has not joined the cluster yet, so it does not know what runs where";
 
     private HostStateText() {}
 
@@ -122,32 +118,11 @@ public final class HostStateText {
         return "Make sure that %s is off, then: systole fence confirm %s".formatted(host, host);
     }
 
-    /// Returns why the hosts with the last current copy can't be emptied, with the next step.
-    public static String lastCopy(Replication copy) {
-        return "%s can NOT be emptied yet: %s. %s"
-                .formatted(NameList.and(copy.current()), copy.describe(), copy.advice());
-    }
-
-    public static String awaitingResync(Replication copy) {
-        return "The drain has to wait: %s. %s".formatted(copy.describe(), copy.advice());
-    }
-
     /// Returns why a resource does not leave its host, as a clause.
     public static String because(HostState.Remaining remaining) {
         return remaining.failures().isEmpty() || remaining.awaited().isPresent()
                 ? remaining.because()
-                : failed(remaining.failures());
-    }
-
-    /// Returns a clause such as `its migration has failed once to xen1 and 3 times to xen3`.
-    public static String failed(List<PrimitiveState.FailedMigration> failures) {
-        return failures.stream()
-                .map(it ->
-                        (it.times() == 1 ? "once" : it.times() + " times")
-                                + " to "
-                                + it.to()
-                                + it.error().map(error -> " (" + error + ")").orElse(""))
-                .collect(Collectors.joining(" and ", "its migration has failed ", ""));
+                : FailedMigration.describe(remaining.failures());
     }
 
     /// Returns sentences such as `xen1 can NOT be emptied: web stays: …`.

@@ -9,6 +9,7 @@ import io.systole.control.workflow.MaintenanceRun.State;
 import io.systole.control.workflow.RunOptions;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
+import io.systole.scheduler.storage.Replication;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +92,7 @@ public final class MaintenanceText {
         if (rebootAdvice.isPresent()) return rebootAdvice;
         // While no host is ready for its work, the run may wait for consent or for storage.
         if (readyForWork.isEmpty())
-            return unaccepted(document)
+            return RunOptions.missingConsent(document)
                     .or(() -> awaitedStorage(cluster))
                     .or(() -> awaitedCommand(document, options));
         return workAdvice(cluster, readyForWork.get(), options, skipAdvice);
@@ -101,7 +102,7 @@ public final class MaintenanceText {
     public static Optional<String> awaitedStorage(Snapshot cluster) {
         return MaintenanceRun.next(cluster.document())
                 .flatMap(host -> cluster.lastCopiesOn(List.of(host)).stream().findFirst())
-                .map(HostStateText::awaitingResync);
+                .map(Replication::describeWait);
     }
 
     private static Optional<String> awaitedCommand(Element document, RunOptions options) {
@@ -153,20 +154,5 @@ public final class MaintenanceText {
                         "The run is paused, because %s became unhealthy. To continue, also without a repair: %s"
                                 .formatted(
                                         NameList.and(it), RunOptions.of(document).resumeCommand()));
-    }
-
-    /// Returns a message if the run has paused for lack of consent.
-    public static Optional<String> unaccepted(Element document) {
-        for (NodeName host : MaintenanceRun.remaining(document)) {
-            List<String> names = MaintenanceRun.unaccepted(document, host);
-            if (!names.isEmpty())
-                return Optional.of(
-                        "The run is paused: the drain of %s would interrupt %s, which was not in its plan. To see the new plan and accept it: %s"
-                                .formatted(
-                                        host,
-                                        NameList.and(names),
-                                        RunOptions.of(document).resumeCommand()));
-        }
-        return Optional.empty();
     }
 }

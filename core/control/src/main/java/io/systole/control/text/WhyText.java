@@ -3,6 +3,7 @@ package io.systole.control.text;
 import static java.util.stream.Collectors.joining;
 
 import io.systole.control.view.OperatorReasonText;
+import io.systole.control.why.Answers;
 import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.CauseOutline;
 import io.systole.scheduler.explain.NodeChoice;

@@ -1,4 +1,4 @@
-/// Formats answers, plans and states as text, and looks up the names and commands that operators type.
+/// Formats answers, plans and states as text, and looks up the commands that operators type.
 @NullMarked
 package io.systole.control.text;
 

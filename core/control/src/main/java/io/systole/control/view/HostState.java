@@ -8,6 +8,10 @@ import java.util.Optional;
 
 /// The state of a host as operators see it, including the progress of a drain. [ClusterView#host] computes it.
 public sealed interface HostState {
+    /// The message for the time just after Pacemaker's start, when the host's CIB has no status even if resources run elsewhere.
+    String NOT_JOINED =
+            "this host has not joined the cluster yet, so it does not know what runs where";
+
     /// The host can run resources.
     record Active() implements HostState {}
 

@@ -1,6 +1,5 @@
 package io.systole.control.why;
 
-import io.systole.control.text.Answers;
 import io.systole.control.view.OperatorReasonText;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;

@@ -5,6 +5,7 @@ import io.systole.cib.status.FailedCheck;
 import io.systole.control.report.HostPrechecks;
 import io.systole.control.view.Snapshot;
 import io.systole.model.InstanceName;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.util.List;
@@ -200,5 +201,18 @@ public record RunOptions(
                 .map(InstanceName::base)
                 .distinct()
                 .toList();
+    }
+
+    /// Returns a message if the run has paused for lack of consent.
+    public static Optional<String> missingConsent(Element document) {
+        for (NodeName host : MaintenanceRun.remaining(document)) {
+            List<String> names = MaintenanceRun.unaccepted(document, host);
+            if (!names.isEmpty())
+                return Optional.of(
+                        "The run is paused: the drain of %s would interrupt %s, which was not in its plan. To see the new plan and accept it: %s"
+                                .formatted(
+                                        host, NameList.and(names), of(document).resumeCommand()));
+        }
+        return Optional.empty();
     }
 }

@@ -13,9 +13,11 @@ import io.systole.control.edit.MigrationRule;
 import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
-import io.systole.control.plan.PlanReport;
-import io.systole.control.plan.PlanReport.Manner;
 import io.systole.control.plan.WhatIf;
+import io.systole.control.preview.ChangePlanText;
+import io.systole.control.preview.PlanReport;
+import io.systole.control.preview.PlanReport.Manner;
+import io.systole.control.preview.RefusalText;
 import io.systole.control.request.ChangePlan.Verdict;
 import io.systole.control.text.Display;
 import io.systole.control.view.ClusterView;
@@ -81,7 +83,8 @@ class ResourceRequestsTest {
     void whatTheClusterDoesNotManageCannotBeStopped() {
         Element unmanaged = ResourceSettings.managed(Documents.settled(), "web", false);
         var request = new StopResource("web");
-        Optional<String> refusal = request.refusal(ChangePlan.of(cluster(unmanaged), request));
+        Optional<String> refusal =
+                request.refusal(ChangePlan.of(cluster(unmanaged), request)).map(RefusalText::of);
         assertTrue(
                 refusal.orElse("").startsWith("The cluster would not stop web."),
                 refusal.toString());

@@ -10,6 +10,9 @@ import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
 import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceSettings;
+import io.systole.control.output.WhyReport;
+import io.systole.control.output.WhyReport.ComparedHost;
+import io.systole.control.preview.RefusalText;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.HostPrechecks;
@@ -18,7 +21,6 @@ import io.systole.control.request.ChangePlan;
 import io.systole.control.request.MigrateResource;
 import io.systole.control.text.WhyText;
 import io.systole.control.view.Snapshot;
-import io.systole.control.why.WhyReport.ComparedHost;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Instant;
@@ -99,7 +101,11 @@ class WhyReportTest {
         assertEquals(List.of(reported), whyNot.because());
         assertHas("`systole unpin web", whyNot.advice().getFirst());
         var migration = new MigrateResource("web", XEN2);
-        String refusal = migration.refusal(ChangePlan.of(cluster(pinned), migration)).orElseThrow();
+        String refusal =
+                migration
+                        .refusal(ChangePlan.of(cluster(pinned), migration))
+                        .map(RefusalText::of)
+                        .orElseThrow();
         assertHas(reported, refusal);
         assertHas("systole unpin web", refusal);
     }

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The scheduler's view of a primitive or of one clone instance, for other modules: its nodes, failures and migrations.
 ///
@@ -105,6 +106,17 @@ public record PrimitiveState(
                     failed.error(),
                     failed.hasMigratedSince(),
                     failed.wasRestarted());
+        }
+
+        /// Returns a clause such as `its migration has failed once to xen1 and 3 times to xen3`.
+        public static String describe(List<FailedMigration> failures) {
+            return failures.stream()
+                    .map(it ->
+                            (it.times() == 1 ? "once" : it.times() + " times")
+                                    + " to "
+                                    + it.to()
+                                    + it.error().map(error -> " (" + error + ")").orElse(""))
+                    .collect(Collectors.joining(" and ", "its migration has failed ", ""));
         }
     }
 

@@ -51,4 +51,9 @@ public record Replication(
                 : "`systole why %s` shows what keeps the other copy from running."
                         .formatted(resource);
     }
+
+    /// Returns why a drain waits for the resync, with the next step.
+    public String describeWait() {
+        return "The drain has to wait: %s. %s".formatted(describe(), advice());
+    }
 }

@@ -8,12 +8,14 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.migration.PastMigrations;
 import io.systole.control.migration.PrecheckReport;
+import io.systole.control.preview.ChangePlanText;
+import io.systole.control.preview.RefusalText;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.HostPrechecks;
 import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.request.ChangePlan;
-import io.systole.control.request.ChangePlanText;
+import io.systole.control.request.DrainHosts;
 import io.systole.control.request.Request;
 import io.systole.control.view.Snapshot;
 import io.systole.host.StandIns;
@@ -43,7 +45,7 @@ import org.junit.jupiter.api.condition.OS;
 /// From the answers of the root helpers to the plan for a drain of kvm1, where the VM `web` and the database `db` run.
 @EnabledOnOs(OS.LINUX)
 class PrecheckRunnerTest {
-    private static final Request DRAIN = Request.drain(new NodeName("kvm1"));
+    private static final DrainHosts DRAIN = Request.drain(new NodeName("kvm1"));
     private static final RootHelper WELL = answering("defines 1 www", "reachable kvm2");
     private static final String DIFFERS =
             "web may not work on kvm2: its definition there differs from that on kvm1.";
@@ -161,8 +163,9 @@ class PrecheckRunnerTest {
                         snapshot().with(new DaemonReports(Optional.empty(), List.of(), checks())),
                         DRAIN);
         assertEquals(Optional.empty(), plan.refusal(DRAIN, false));
+        var ofQuorum = DRAIN.neededHosts(plan).map(RefusalText::of).toList();
         return new ChangePlanText(plan)
-                .notes(DRAIN).stream().filter(it -> !DRAIN.notes(plan).contains(it)).toList();
+                .notes(DRAIN).stream().filter(it -> !ofQuorum.contains(it)).toList();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.systole.http.api;
 import io.systole.control.balance.BalanceMove;
 import io.systole.control.balance.BalancePlan;
 import io.systole.control.edit.ResourceSettings;
+import io.systole.control.preview.BalancePlanText;
 import io.systole.control.report.HostReport;
 import io.systole.control.report.LoadReport;
 import io.systole.control.view.ClusterView;
@@ -61,8 +62,9 @@ final class BalanceRoutes {
         BalanceMove move =
                 plan.moves().stream()
                         .findFirst()
-                        .orElseThrow(
-                                () -> RequestSubmitter.refusal(String.join(" ", plan.lines())));
+                        .orElseThrow(() ->
+                                RequestSubmitter.refusal(
+                                        String.join(" ", new BalancePlanText(plan).lines())));
         submitter.submit(
                 call,
                 move.request(),

@@ -6,6 +6,7 @@ import io.systole.control.execution.OperatedCluster;
 import io.systole.control.execution.RequestSubmission;
 import io.systole.control.execution.RequestSubmission.Checked;
 import io.systole.control.plan.RunPlan;
+import io.systole.control.preview.RefusalText;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
@@ -136,8 +137,9 @@ final class RequestSubmitter {
 
     private static void refuse(RequestSubmission.Rejection rejection) {
         throw switch (rejection.kind()) {
-            case HOPELESS, REFUSED_BY_CLUSTER -> refusal(rejection.sentence());
-            case BUSY -> Refusal.of(503, "Busy", rejection.sentence(), "Try again later.");
+            case HOPELESS, REFUSED_BY_CLUSTER -> refusal(RefusalText.of(rejection.reason()));
+            case BUSY ->
+                    Refusal.of(503, "Busy", RefusalText.of(rejection.reason()), "Try again later.");
         };
     }
 
@@ -161,7 +163,7 @@ final class RequestSubmitter {
         cluster.repeatPrechecks();
         Snapshot now = feed.present().with(cluster.reports());
         RunPlan plan = executor.work(() -> RunPlan.of(now, hosts, call.isSet(Route.FORCE)));
-        check(executor.work(plan::obstacle));
+        check(executor.work(plan::obstacle).map(RefusalText::of));
         return plan;
     }
 
@@ -176,7 +178,7 @@ final class RequestSubmitter {
         if (request.ready(feed.latest().view()) instanceof Progress.UnderWay(var obstacle))
             throw refusal(obstacle);
         // A request has an objection if there is nothing to change, as for a drained host.
-        Optional<String> objection = request.advisedObjection(now, isForced);
+        Optional<String> objection = RefusalText.objection(request, now, isForced);
         boolean isBlocked = request.progress(feed.latest().view()) instanceof Progress.Blocked;
         if (isBlocked) check(objection);
         return objection.isPresent();

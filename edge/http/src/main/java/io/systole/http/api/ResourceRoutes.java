@@ -2,6 +2,7 @@ package io.systole.http.api;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceRelease;
 import io.systole.control.request.AvoidResource;
@@ -17,7 +18,6 @@ import io.systole.control.request.RestartResource;
 import io.systole.control.request.StartResource;
 import io.systole.control.request.StopResource;
 import io.systole.control.request.UnpinResource;
-import io.systole.control.text.NameLookup;
 import io.systole.http.api.ApiResponse.Accepted;
 import io.systole.http.api.RequestSubmitter.Outages;
 import io.systole.http.api.Route.Verb;

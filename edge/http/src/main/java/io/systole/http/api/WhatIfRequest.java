@@ -1,9 +1,11 @@
 package io.systole.http.api;
 
 import io.systole.cib.document.Element;
-import io.systole.control.plan.PlanReport;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.plan.RunPlan;
 import io.systole.control.plan.WhatIf;
+import io.systole.control.preview.PlanReport;
+import io.systole.control.preview.RunPlanText;
 import io.systole.control.request.AvoidResource;
 import io.systole.control.request.CancelMigration;
 import io.systole.control.request.CancelShutdown;
@@ -20,7 +22,6 @@ import io.systole.control.request.StartResource;
 import io.systole.control.request.StopResource;
 import io.systole.control.request.UndrainHosts;
 import io.systole.control.request.UnpinResource;
-import io.systole.control.text.NameLookup;
 import io.systole.control.view.Snapshot;
 import io.systole.http.feed.FeedSnapshot;
 import io.systole.model.NodeName;
@@ -80,12 +81,13 @@ public record WhatIfRequest(
     /// @param cluster the snapshot of `now`, with the hosts' latest reports
     /// @param restore creates the rollback request for the number of a past configuration
     PlanReport answer(FeedSnapshot now, Snapshot cluster, Function<String, Request> restore) {
-        if (resume) return RunPlan.ofRest(cluster).report(cluster);
+        if (resume) return new RunPlanText(RunPlan.ofRest(cluster)).report(cluster);
         if (!maintain.isEmpty())
-            return RunPlan.of(
-                            cluster,
-                            NameValidator.hosts(cluster.document(), maintain),
-                            /* isForced= */ false)
+            return new RunPlanText(
+                            RunPlan.of(
+                                    cluster,
+                                    NameValidator.hosts(cluster.document(), maintain),
+                                    /* isForced= */ false))
                     .report(cluster);
         return PlanReport.of(cluster, toWhatIf(now, restore));
     }

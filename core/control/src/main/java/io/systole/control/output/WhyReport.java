@@ -1,11 +1,12 @@
-package io.systole.control.why;
+package io.systole.control.output;
 
 import io.systole.control.report.LeftoverDomain;
-import io.systole.control.text.Answers;
 import io.systole.control.text.HostStateText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.OperatorReasonText;
 import io.systole.control.view.Snapshot;
+import io.systole.control.why.Answers;
+import io.systole.control.why.PlacementExplainer;
 import io.systole.model.NodeName;
 import io.systole.scheduler.explain.NodeRating;
 import io.systole.scheduler.explain.Why;

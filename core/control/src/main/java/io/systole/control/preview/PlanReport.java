@@ -1,5 +1,6 @@
-package io.systole.control.plan;
+package io.systole.control.preview;
 
+import io.systole.control.plan.WhatIf;
 import io.systole.control.request.ChangePlan.Verdict;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.view.Snapshot;

@@ -1,4 +1,4 @@
-package io.systole.control.plan;
+package io.systole.control.preview;
 
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
@@ -7,14 +7,15 @@ import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ConfigurationDifference;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.MigrationRule;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.migration.MigrationEstimate;
-import io.systole.control.plan.PlanReport.Blocker;
-import io.systole.control.plan.PlanReport.Manner;
-import io.systole.control.plan.PlanReport.PlannedOutage;
-import io.systole.control.plan.PlanReport.PlannedStep;
+import io.systole.control.plan.WhatIf;
+import io.systole.control.preview.PlanReport.Blocker;
+import io.systole.control.preview.PlanReport.Manner;
+import io.systole.control.preview.PlanReport.PlannedOutage;
+import io.systole.control.preview.PlanReport.PlannedStep;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.ChangePlan.Verdict;
-import io.systole.control.request.ChangePlanText;
 import io.systole.control.request.MigrateResource;
 import io.systole.control.request.RelocateResource;
 import io.systole.control.request.Request;
@@ -24,7 +25,6 @@ import io.systole.control.request.RestoreConfiguration;
 import io.systole.control.request.UndrainHosts;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.text.ImpactText;
-import io.systole.control.text.NameLookup;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.Restart;
@@ -84,7 +84,7 @@ final class WhatIfPlanner {
             // Only a request about a resource is dropped if it has nothing to change. A drain that
             // is already under way, for example, is still simulated.
             Optional<String> objection =
-                    request.advisedObjection(before, /* isForced= */ false)
+                    RefusalText.objection(request, before, /* isForced= */ false)
                             .filter(_ -> request instanceof ResourceRequest);
             if (objection.isPresent()) objections.add(objection.get());
             else refusal(request).ifPresentOrElse(refused::add, () -> accepted.add(request));
@@ -99,6 +99,7 @@ final class WhatIfPlanner {
                 .flatMap(host ->
                         ChangePlan.of(before, move)
                                 .refusal(move, /* isForced= */ false)
+                                .map(RefusalText::of)
                                 .map(reason ->
                                         new Blocker(
                                                 move.resource(),
@@ -195,7 +196,9 @@ final class WhatIfPlanner {
         for (Request request : accepted)
             if (!request.needsPrechecks() && !isMove(request)) {
                 var plan = ChangePlan.of(cluster, request);
-                plan.refusal(request, /* isForced= */ false).ifPresent(refusals::add);
+                plan.refusal(request, /* isForced= */ false)
+                        .map(RefusalText::of)
+                        .ifPresent(refusals::add);
                 cluster = plan.after();
             }
         return List.copyOf(refusals);

@@ -1,4 +1,4 @@
-package io.systole.control.text;
+package io.systole.control.why;
 
 import io.systole.control.view.OperatorReasonText;
 import io.systole.scheduler.explain.NodeChoice;

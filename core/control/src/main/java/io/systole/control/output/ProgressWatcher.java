@@ -1,7 +1,8 @@
-package io.systole.control.execution;
+package io.systole.control.output;
 
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.edit.CibValues;
+import io.systole.control.execution.OperatedCluster;
 import io.systole.control.execution.OperatedCluster.Event;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.report.LeftoverDomain;

@@ -1,8 +1,15 @@
-package io.systole.control.request;
+package io.systole.control.preview;
 
 import io.systole.control.report.HostPlatform;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedPrecheck;
+import io.systole.control.request.AwaitedDiskJobs;
+import io.systole.control.request.ChangePlan;
+import io.systole.control.request.DrainHosts;
+import io.systole.control.request.GuestLosses;
+import io.systole.control.request.Request;
+import io.systole.control.request.ShutDownCluster;
+import io.systole.control.request.UndrainHosts;
 import io.systole.control.text.Display;
 import io.systole.control.text.ImpactText;
 import io.systole.control.text.WrappedText;
@@ -32,6 +39,12 @@ public record ChangePlanText(ChangePlan plan) {
         new GuestLosses(plan).warnings().forEach(notes::add);
         if (request.needsPrechecks())
             MissedPrecheck.warnings(plan.missedPrechecks()).forEach(it -> notes.add(it.sentence()));
+        if (request instanceof DrainHosts drain && !plan.after().observe().isAllOnStandby()) {
+            DrainForecast.duration(List.of(plan)).ifPresent(notes::add);
+            drain.neededHosts(plan).map(RefusalText::of).forEach(notes::add);
+        }
+        if (request instanceof UndrainHosts(var hosts, var isAlone) && !isAlone)
+            notes.addAll(DrainForecast.leftElsewhere(plan, hosts));
         notes.addAll(request.notes(plan));
         return notes;
     }

@@ -1,8 +1,6 @@
-package io.systole.control.text;
+package io.systole.control.edit;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.ResourceSettings;
 import io.systole.model.NodeName;
 import io.systole.model.SpellingSuggestion;
 import java.util.List;

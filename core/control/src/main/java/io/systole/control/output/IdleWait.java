@@ -1,11 +1,12 @@
-package io.systole.control.execution;
+package io.systole.control.output;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
+import io.systole.control.execution.OperatedCluster;
 import io.systole.control.status.ClusterProblem;
-import io.systole.control.text.HostStateText;
 import io.systole.control.text.WaitingText;
 import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.PendingChanges;
 import io.systole.model.NodeName;
@@ -85,7 +86,7 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
     /// Describes what the cluster is doing, or will do by itself. Empty if it is idle.
     private static Optional<String> activity(ClusterView view) {
         if (!CibValues.isAnyHostOnline(view.document()))
-            return Optional.of("Waiting: " + HostStateText.NOT_JOINED + ".");
+            return Optional.of("Waiting: " + HostState.NOT_JOINED + ".");
         if (isElecting(view.snapshot()))
             return Optional.of("Waiting for the hosts to elect a DC, and to join it.");
         // `WaitingText` describes the work under way. It has no text only for the probes that look

@@ -1,10 +1,10 @@
-package io.systole.control.plan;
+package io.systole.control.preview;
 
 import io.systole.control.migration.MigrationEstimate;
 import io.systole.control.migration.UsualDurations;
-import io.systole.control.plan.PlanReport.Manner;
-import io.systole.control.plan.PlanReport.PlannedOutage;
-import io.systole.control.plan.PlanReport.PlannedStep;
+import io.systole.control.preview.PlanReport.Manner;
+import io.systole.control.preview.PlanReport.PlannedOutage;
+import io.systole.control.preview.PlanReport.PlannedStep;
 import io.systole.control.view.OperatorReasonText;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The moves and outages of one simulated transition of a [WhatIfPlanner]. Times count from the beginning of the whole plan.
+/// The moves and outages of one simulated transition of a `WhatIfPlanner`. Times count from the beginning of the whole plan.
 ///
 /// A `TimedStep` is one operation of the transition. A `PlannedStep` sums up those of one resource for the operator.
 record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, Duration ends) {

@@ -1,7 +1,8 @@
-package io.systole.control.execution;
+package io.systole.control.output;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.Drain;
+import io.systole.control.edit.NameLookup;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.request.CancelShutdown;
 import io.systole.control.request.ChangePlan;
@@ -14,7 +15,6 @@ import io.systole.control.request.RestoreConfiguration;
 import io.systole.control.request.ShutDownCluster;
 import io.systole.control.request.UndrainHosts;
 import io.systole.control.request.VmRequest;
-import io.systole.control.text.NameLookup;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
