@@ -1,8 +1,8 @@
 package io.systole.cli.command;
 
 import io.systole.control.request.ChangePlan;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The exit codes of commands that work on a cluster, and their descriptions for the help. [Failure] has the generic codes.
@@ -24,26 +24,29 @@ public final class ExitCodes {
     /// The service check of a VM has not passed.
     public static final int UNHEALTHY = 14;
 
-    /// The descriptions for commands that change nothing.
-    public static final List<String> QUERY =
-            List.of(
-                    " 0:done",
-                    "64:invalid usage",
-                    "66:there is no such host or VM",
-                    "69:no cluster answers on this host",
-                    "77:not allowed");
+    public static final String NO_HOST = "66:there is no such host";
 
-    /// The descriptions for commands that change the cluster.
-    public static final List<String> CHANGE = change();
+    /// The descriptions for commands that change nothing.
+    public static final List<String> QUERY = with("66:there is no such host or VM");
+
+    private static final List<String> CHANGE =
+            with(
+                    QUERY,
+                    " 0:done; with --plan: there is nothing to change",
+                    " 1:failed, or refused by the cluster",
+                    "10:with --plan: something would change, without an outage",
+                    "11:something would be interrupted, and --plan is given or --yes is missing",
+                    "12:refused, or a VM is held on its host; the reason is shown",
+                    "14:the check of a VM's service has not passed",
+                    "75:timed out while still in progress");
 
     /// The descriptions for commands that report whether a host may be shut down.
     public static final List<String> DRAIN =
-            Stream.concat(
-                            CHANGE.stream(),
-                            Stream.of(
-                                    "13:a host is empty, but the quorum needs it, or may need it"))
-                    .sorted()
-                    .toList();
+            change(
+                    "11:something would be interrupted or leave its pin, and --plan is given or --yes is missing",
+                    "12:refused, or a host can't be emptied",
+                    "13:a host is empty, but the quorum needs it, or may need it",
+                    NO_HOST);
 
     private ExitCodes() {}
 
@@ -57,26 +60,27 @@ public final class ExitCodes {
         };
     }
 
-    /// Returns [#CHANGE] with the command's own description of [#BLOCKED].
-    ///
-    /// @param blocked for example `12:it would be a cycle`
-    public static List<String> change(String blocked) {
-        return CHANGE.stream().map(it -> it.startsWith(BLOCKED + ":") ? blocked : it).toList();
+    /// Returns the descriptions for a command that changes the cluster, with its own.
+    public static List<String> change(String... own) {
+        return with(CHANGE, own);
     }
 
-    private static List<String> change() {
-        var codes =
-                new ArrayList<>(
-                        List.of(
-                                " 0:done; with --plan: there is nothing to change",
-                                " 1:failed, or refused by the cluster",
-                                "10:with --plan: something would change, without an outage",
-                                "11:something would be interrupted or leave its pin, and --yes is missing",
-                                "12:a host can't be emptied, or a VM can't leave",
-                                "14:the check of a VM's service has not passed"));
-        // Add the codes of a query except 0, and keep the list sorted: 75 comes before 77.
-        codes.addAll(QUERY.subList(1, QUERY.size()));
-        codes.add(codes.size() - 1, "75:timed out while still in progress");
-        return List.copyOf(codes);
+    /// Returns the descriptions that all commands on a cluster have, with the command's own.
+    public static List<String> with(String... own) {
+        return with(
+                List.of(
+                        " 0:done",
+                        "64:invalid usage",
+                        "69:no cluster answers on this host",
+                        "77:not allowed"),
+                own);
+    }
+
+    /// @param own such as `12:it would be a cycle`; each replaces the usual description of its code
+    public static List<String> with(List<String> usual, String... own) {
+        var byCode = new TreeMap<Integer, String>();
+        Stream.concat(usual.stream(), Stream.of(own))
+                .forEach(it -> byCode.put(Integer.valueOf(it.split(":", 2)[0].strip()), it));
+        return List.copyOf(byCode.values());
     }
 }

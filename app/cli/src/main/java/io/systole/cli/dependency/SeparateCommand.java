@@ -27,7 +27,7 @@ public final class SeparateCommand extends ClusterCommand {
                 "separate",
                 "Keep VMs on different hosts.",
                 ExitCodes.change(
-                        "12:they must run together, or the constraint also applies to others"),
+                        "12:they must run together, --always can't be met, or the constraint also applies to others"),
                 "  systole separate dns1 dns2             if possible",
                 "  systole separate dns1 dns2 --always",
                 "  systole separate dns1 dns2 --remove",

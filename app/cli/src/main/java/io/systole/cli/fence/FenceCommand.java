@@ -32,7 +32,13 @@ public final class FenceCommand extends ClusterCommand {
         describe(
                 "fence",
                 "Fence a host now, and recover its VMs elsewhere.",
-                ExitCodes.CHANGE,
+                ExitCodes.change(
+                        " 0:the host was fenced",
+                        " 1:the host could not be fenced",
+                        "10:with --plan: nothing would be interrupted",
+                        "12:not used",
+                        "14:not used",
+                        ExitCodes.NO_HOST),
                 "  systole fence xen2 --plan       what would be interrupted",
                 "  systole fence status            which host can be fenced, and since when that is proven");
         command()

@@ -29,16 +29,12 @@ final class FenceConfirmCommand extends ClusterCommand {
         describe(
                 "confirm",
                 "Confirm that a lost host is powered off, so that its VMs are recovered.",
-                List.of(
-                        " 0:done",
+                ExitCodes.with(
                         " 1:refused by the cluster",
                         "10:with --plan: the host can be confirmed to be off",
                         "11:--yes is missing",
                         "12:the host is online",
-                        "64:invalid usage",
-                        "66:there is no such host",
-                        "69:no cluster answers on this host",
-                        "77:not allowed"),
+                        "66:there is no such host"),
                 "  systole fence confirm xen2");
     }
 

@@ -29,7 +29,14 @@ final class FenceTestCommand extends ClusterCommand {
         describe(
                 "test",
                 "Fence an empty host, to prove that it works. The host reboots.",
-                ExitCodes.CHANGE,
+                ExitCodes.change(
+                        " 0:the host was fenced",
+                        " 1:the host could not be fenced",
+                        "10:with --plan: the host can be tested",
+                        "11:not used",
+                        "12:the host is not empty, or the quorum may need it",
+                        "14:not used",
+                        ExitCodes.NO_HOST),
                 "  systole drain xen2 && systole fence test xen2 && systole undrain xen2");
     }
 

@@ -2,6 +2,7 @@ package io.systole.cli.history;
 
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.TimeArgument;
@@ -14,9 +15,7 @@ import picocli.CommandLine;
 /// `systole config history`: lists the changes of the cluster's configuration, with times and users.
 final class ConfigHistoryCommand extends ClusterCommand {
     static final List<String> EXIT_CODES =
-            List.of(
-                    " 0:done",
-                    "64:invalid usage",
+            ExitCodes.with(
                     "66:there is no such configuration",
                     "69:no server answers, or there is no history on this host",
                     "77:not allowed: not in the group haclient, or the ACLs hide a part of the cluster");

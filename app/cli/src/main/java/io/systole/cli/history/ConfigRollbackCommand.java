@@ -29,7 +29,11 @@ final class ConfigRollbackCommand extends ClusterCommand {
         describe(
                 "rollback",
                 "Go back to an earlier configuration. Drains and what else is under way stay as they are.",
-                ExitCodes.CHANGE,
+                ExitCodes.change(
+                        "11:--yes is missing; with --plan: something would be interrupted",
+                        "12:refused, for example because the configuration has changed meanwhile",
+                        "66:there is no such configuration",
+                        "69:no cluster answers, or there is no history on this host"),
                 "  systole config rollback 0.42 --plan     what would change, and what would follow",
                 "  systole config rollback 0.42");
     }

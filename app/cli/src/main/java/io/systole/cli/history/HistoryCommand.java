@@ -3,6 +3,7 @@ package io.systole.cli.history;
 import io.systole.cib.document.Element;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.TimeArgument;
 import io.systole.cli.render.HistoryText;
@@ -22,9 +23,7 @@ import picocli.CommandLine;
 /// `systole history`: shows which resources were moved, when and why, from the journal of `systoled`. It changes nothing.
 public final class HistoryCommand extends ClusterCommand {
     static final List<String> EXIT_CODES =
-            List.of(
-                    " 0:done",
-                    "64:invalid usage",
+            ExitCodes.with(
                     "66:there is no such VM, host or decision",
                     "69:no server answers, or there is no history on this host",
                     "77:not allowed: not in the group haclient, or the ACLs hide a part of the cluster");

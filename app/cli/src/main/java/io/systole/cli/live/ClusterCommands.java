@@ -26,11 +26,6 @@ import io.systole.cli.status.StatusCommand;
 import io.systole.cli.status.WhyCommand;
 import io.systole.cli.status.WhyNotCommand;
 import io.systole.cli.vm.VmCommands;
-import io.systole.control.request.CancelMigration;
-import io.systole.control.request.RestartResource;
-import io.systole.control.request.StartResource;
-import io.systole.control.request.StopResource;
-import io.systole.control.request.UnpinResource;
 import io.systole.pacemaker.tools.Programs;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -62,61 +57,15 @@ public final class ClusterCommands {
         commands.put("shutdown", () -> new ShutdownCommand(access).command());
         commands.put("balance", () -> new BalanceCommand(access).command());
         commands.put("migrate", () -> MigrateCommand.live(access).command());
-        commands.put(
-                "cancel",
-                () ->
-                        new ResourceCommand(
-                                        access,
-                                        "cancel",
-                                        "Abort a live migration; the VM stays where it is.",
-                                        CancelMigration::new,
-                                        "  systole cancel web")
-                                .command());
+        commands.put("cancel", () -> ResourceCommand.cancel(access).command());
         commands.put("relocate", () -> MigrateCommand.cold(access).command());
-        commands.put(
-                "start",
-                () ->
-                        new ResourceCommand(
-                                        access,
-                                        "start",
-                                        "Start a VM that was stopped.",
-                                        StartResource::new,
-                                        "  systole start web")
-                                .command());
-        commands.put(
-                "stop",
-                () ->
-                        new ResourceCommand(
-                                        access,
-                                        "stop",
-                                        "Stop a VM until it is started again.",
-                                        StopResource::new,
-                                        "  systole stop web --plan     what else would stop",
-                                        "  systole stop web --reason 'restore from backup'")
-                                .command());
-        commands.put(
-                "restart",
-                () ->
-                        new ResourceCommand(
-                                        access,
-                                        "restart",
-                                        "Stop a VM and start it again.",
-                                        RestartResource::new,
-                                        "  systole restart web")
-                                .command());
+        commands.put("start", () -> ResourceCommand.start(access).command());
+        commands.put("stop", () -> ResourceCommand.stop(access).command());
+        commands.put("restart", () -> ResourceCommand.restart(access).command());
         commands.put("cleanup", () -> new CleanupCommand(access).command());
         commands.put("pin", () -> PinCommand.pin(access).command());
         commands.put("avoid", () -> PinCommand.avoid(access).command());
-        commands.put(
-                "unpin",
-                () ->
-                        new ResourceCommand(
-                                        access,
-                                        "unpin",
-                                        "Remove the constraints of pin and avoid.",
-                                        UnpinResource::new,
-                                        "  systole unpin web")
-                                .command());
+        commands.put("unpin", () -> ResourceCommand.unpin(access).command());
         commands.putAll(VmCommands.all(access));
         commands.put("check", () -> new CheckCommand(access).command());
         commands.put("depend", () -> new DependCommand(access).command());

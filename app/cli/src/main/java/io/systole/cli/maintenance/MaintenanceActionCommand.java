@@ -35,15 +35,12 @@ final class MaintenanceActionCommand extends ClusterCommand {
         super(access);
         this.action = action;
         List<String> codes =
-                List.of(
+                ExitCodes.with(
                         " 0:done; with --plan: there is nothing to change",
                         " 1:refused: no maintenance run is in progress, or the configuration has changed meanwhile",
                         "10:with --plan: something would change, without an outage",
                         "11:with --plan: something would be interrupted",
-                        "12:with --plan: the run would get stuck",
-                        "64:invalid usage",
-                        "69:no cluster answers on this host",
-                        "77:not allowed");
+                        "12:with --plan: the run would get stuck");
         describe(name, header, codes, "  systole maintenance " + name);
     }
 

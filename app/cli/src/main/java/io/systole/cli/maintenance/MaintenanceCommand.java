@@ -29,6 +29,7 @@ public final class MaintenanceCommand extends ClusterCommand {
                                         access,
                                         "on",
                                         "Unmanage a VM: the cluster only monitors it.",
+                                        ExitCodes.change(),
                                         name -> new ManageResource(name, /* isManaged= */ false),
                                         "  systole maintenance on web")
                                 .command())
@@ -38,6 +39,7 @@ public final class MaintenanceCommand extends ClusterCommand {
                                         access,
                                         "off",
                                         "Manage a VM again.",
+                                        ExitCodes.change(),
                                         name -> new ManageResource(name, /* isManaged= */ true),
                                         "  systole maintenance off web")
                                 .command());

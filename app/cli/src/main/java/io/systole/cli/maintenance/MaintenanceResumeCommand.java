@@ -30,7 +30,7 @@ final class MaintenanceResumeCommand extends ClusterCommand {
         describe(
                 "resume",
                 "Continue a run that was paused or interrupted.",
-                ExitCodes.DRAIN,
+                MaintenanceRunCommand.EXIT_CODES,
                 "  systole maintenance resume --work 'ssh {} apt-get -y full-upgrade'");
     }
 

@@ -26,6 +26,13 @@ import picocli.CommandLine;
 
 /// `systole maintenance run`: drains several hosts in turn, runs the work on each, and migrates its VMs back.
 final class MaintenanceRunCommand extends ClusterCommand {
+    static final List<String> EXIT_CODES =
+            ExitCodes.with(
+                    ExitCodes.DRAIN,
+                    " 0:the run is complete or paused; with --plan: there is nothing to change",
+                    " 1:the work on a host has failed, or the run could not be begun or resumed",
+                    "14:a VM became unhealthy, which pauses the run");
+
     private final Values<String> hosts =
             options.positionalList(
                     "HOST",
@@ -40,7 +47,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
         describe(
                 "run",
                 "Empty hosts one after the other, run the work on each, and migrate its VMs back.",
-                ExitCodes.DRAIN,
+                EXIT_CODES,
                 "  systole maintenance run xen2 xen1          asks when the work on each is done",
                 "  systole maintenance run xen2 xen1 --work 'ssh {} apt-get -y full-upgrade'",
                 "  systole maintenance run xen2 xen1 --reboot  a rolling reboot");

@@ -29,7 +29,8 @@ public final class BalanceCommand extends ClusterCommand {
         describe(
                 "balance",
                 "Relieve the fullest hosts by live migration, by measured load.",
-                ExitCodes.CHANGE,
+                ExitCodes.change(
+                        "11:not used", "12:a VM has not arrived on its target", "66:not used"),
                 "  systole balance --plan     each move, with its effect",
                 "  systole balance",
                 "  systole balance --no-wait  only the first move");

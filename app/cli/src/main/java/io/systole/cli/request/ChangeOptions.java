@@ -39,14 +39,16 @@ public final class ChangeOptions {
 
     /// Adds `--force` for commands whose migrations have prechecks.
     public ChangeOptions withForce(Options options) {
-        return withForce(options, "Migrate even if a target lacks a definition, disk or bridge.");
+        return withForce(
+                options,
+                "Migrate even if the target lacks the current definition, a disk, a bridge, memory, a compatible processor or the machine type, or can't restore the guest's state, and despite snapshots, backups and block jobs. Also continue if a VM loses its TPM state or UEFI variables, or can't start again because its definition names an outdated disk.");
     }
 
     /// Adds `--force` for commands that stop or start a VM.
     public ChangeOptions withForcedLoss(Options options) {
         return withForce(
                 options,
-                "Continue even if a VM loses its TPM state or UEFI variables, or can't start again.");
+                "Continue even if a VM loses its TPM state or UEFI variables, or can't start again because its definition names an outdated disk.");
     }
 
     private ChangeOptions withForce(Options options, String description) {

@@ -39,7 +39,9 @@ public final class CheckCommand extends ClusterCommand {
         describe(
                 "check",
                 "Say when the service in a VM is up, or check it now.",
-                ExitCodes.change("12:the check would not work for this VM"),
+                ExitCodes.change(
+                        "12:the check would not work for this VM",
+                        "69:no cluster answers on this host, or the check could not be tried"),
                 "  systole check db tcp://db.example:3306",
                 "  systole check web https://web.example/health --timeout 5m",
                 "  systole check db agent:/usr/local/bin/db-is-up",

@@ -12,7 +12,6 @@ import io.systole.control.edit.ResourceSettings;
 import io.systole.control.request.CleanUpRisk;
 import io.systole.model.NodeName;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /// `systole cleanup`: clears the failures of a VM.
@@ -35,14 +34,12 @@ public final class CleanupCommand extends ClusterCommand {
         describe(
                 "cleanup",
                 "Clear the failures of a VM, so that it can start again.",
-                Stream.concat(
-                                ExitCodes.QUERY.stream(),
-                                Stream.of(
-                                        " 1:refused by the cluster",
-                                        "10:with --plan: the clean-up has no known risk",
-                                        "11:a VM could be started twice, and --yes is missing"))
-                        .sorted()
-                        .toList(),
+                ExitCodes.with(
+                        ExitCodes.QUERY,
+                        " 1:refused by the cluster",
+                        "10:with --plan: the clean-up has no known risk",
+                        "11:a VM could be started twice, and --yes is missing",
+                        "12:the clean-up would break a running migration"),
                 "  systole cleanup web",
                 "  systole cleanup web xen2");
     }

@@ -14,7 +14,8 @@ public final class DeclareCapacityCommand extends ClusterCommand {
         describe(
                 "declare-capacity",
                 "Make the measured memory a strict limit.",
-                ExitCodes.change("12:some memory is not known, or the VMs don't fit"),
+                ExitCodes.change(
+                        "12:some memory is not known, or the VMs don't fit", "66:not used"),
                 "  systole declare-capacity --plan");
     }
 

@@ -31,11 +31,14 @@ public final class MigrateCommand extends ClusterCommand {
             String... examples) {
         super(access);
         this.request = request;
-        // Both get `--force`. For a live migration it overrides the prechecks of the target. For a
-        // stop and start it accepts that the VM loses its TPM state or can't start again.
-        if (name.equals("migrate")) change.withForce(options);
+        boolean isLive = name.equals("migrate");
+        if (isLive) change.withForce(options);
         else change.withForcedLoss(options);
-        describe(name, header, ExitCodes.CHANGE, examples);
+        String blocked =
+                isLive
+                        ? "12:the VM can't migrate live to the host and stay there, or has not arrived"
+                        : "12:refused, or the VM does not start again";
+        describe(name, header, ExitCodes.change(blocked), examples);
     }
 
     public static MigrateCommand live(ClusterAccess access) {

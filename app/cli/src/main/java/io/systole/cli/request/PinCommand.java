@@ -35,11 +35,12 @@ public final class PinCommand extends ClusterCommand {
             ClusterAccess access,
             String name,
             String header,
+            String blocked,
             RequestFactory requestFactory,
             String... examples) {
         super(access);
         this.requestFactory = requestFactory;
-        describe(name, header, ExitCodes.CHANGE, examples);
+        describe(name, header, ExitCodes.change(blocked), examples);
     }
 
     public static PinCommand pin(ClusterAccess access) {
@@ -47,6 +48,7 @@ public final class PinCommand extends ClusterCommand {
                 access,
                 "pin",
                 "Keep a VM on a host whenever it can run there.",
+                "12:refused, or the VM is pinned but does not run on the host",
                 PinResource::new,
                 "  systole pin web xen2",
                 "  systole pin web xen2 --until 7d --reason 'license is bound to it'");
@@ -57,6 +59,7 @@ public final class PinCommand extends ClusterCommand {
                 access,
                 "avoid",
                 "Keep a VM away from a host.",
+                "12:refused, or the VM still runs on the host",
                 AvoidResource::new,
                 "  systole avoid web xen2 --until 12h",
                 "  systole unpin web                  ends it");

@@ -5,7 +5,12 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.edit.NameLookup;
+import io.systole.control.request.CancelMigration;
 import io.systole.control.request.Request;
+import io.systole.control.request.RestartResource;
+import io.systole.control.request.StartResource;
+import io.systole.control.request.StopResource;
+import io.systole.control.request.UnpinResource;
 import java.util.List;
 import java.util.function.Function;
 
@@ -20,13 +25,70 @@ public final class ResourceCommand extends ClusterCommand {
             ClusterAccess access,
             String name,
             String header,
+            List<String> exitCodes,
             Function<String, Request> request,
             String... examples) {
         super(access);
         this.request = request;
         // Only the commands that stop or start a VM have `--force`.
         if (List.of("start", "stop", "restart").contains(name)) change.withForcedLoss(options);
-        describe(name, header, ExitCodes.CHANGE, examples);
+        describe(name, header, exitCodes, examples);
+    }
+
+    public static ResourceCommand cancel(ClusterAccess access) {
+        return new ResourceCommand(
+                access,
+                "cancel",
+                "Abort a live migration; the VM stays where it is.",
+                ExitCodes.change(
+                        "12:the migration can't be cancelled, or the VM has left already, is in doubt or does not run"),
+                CancelMigration::new,
+                "  systole cancel web");
+    }
+
+    public static ResourceCommand start(ClusterAccess access) {
+        return new ResourceCommand(
+                access,
+                "start",
+                "Start a VM that was stopped.",
+                ExitCodes.change("12:refused, or the VM does not start"),
+                StartResource::new,
+                "  systole start web");
+    }
+
+    public static ResourceCommand stop(ClusterAccess access) {
+        return new ResourceCommand(
+                access,
+                "stop",
+                "Stop a VM until it is started again.",
+                ExitCodes.change(
+                        "11:other resources would be interrupted, and --yes is missing; with --plan: anything would be",
+                        "12:refused, or the VM does not stop"),
+                StopResource::new,
+                "  systole stop web --plan     what else would stop",
+                "  systole stop web --reason 'restore from backup'");
+    }
+
+    public static ResourceCommand restart(ClusterAccess access) {
+        return new ResourceCommand(
+                access,
+                "restart",
+                "Stop a VM and start it again.",
+                ExitCodes.change(
+                        "11:other resources would be interrupted, and --yes is missing; with --plan: anything would be",
+                        "12:refused, or the VM does not start again"),
+                RestartResource::new,
+                "  systole restart web");
+    }
+
+    public static ResourceCommand unpin(ClusterAccess access) {
+        return new ResourceCommand(
+                access,
+                "unpin",
+                "Remove the constraints of pin and avoid.",
+                ExitCodes.change(),
+                UnpinResource::new,
+                "  systole unpin web");
     }
 
     @Override

@@ -30,7 +30,8 @@ public final class ShutdownCommand extends ClusterCommand {
                 "shutdown",
                 "Stop all VMs in order, until the hosts have rebooted.",
                 ExitCodes.change(
-                        "12:the stops can't fit into --within, or something could not be stopped"),
+                        "12:a VM would lose data, the stops can't fit into --within, something could not be stopped, or the request was undone meanwhile",
+                        "66:not used"),
                 "  systole shutdown --within 10m --plan   whether the stop timeouts fit",
                 "  systole shutdown --poweroff --yes      from a UPS daemon",
                 "  systole shutdown --cancel");

@@ -20,7 +20,9 @@ public final class UndrainCommand extends ClusterCommand {
         describe(
                 "undrain",
                 "Put hosts back in service, and migrate their VMs back.",
-                ExitCodes.CHANGE,
+                ExitCodes.change(
+                        "12:refused, or a VM that should return is held or in doubt; with --no-wait: the host has not joined",
+                        ExitCodes.NO_HOST),
                 "  systole undrain xen2",
                 "  systole undrain xen2 --stay     the VMs stay where they are now");
     }

@@ -44,7 +44,7 @@ final class AddCommand extends ClusterCommand {
     private final Flag force =
             options.named("--force")
                     .flag(
-                            "Accept a disk that seems to be local or missing, and state that can't be kept safe.");
+                            "Accept a disk that seems to be local or missing, and TPM state or UEFI variables that can't be kept safe.");
     private final Value<Path> stateDirectory = LibvirtTakeover.option(options);
     private final ChangeOptions change = new ChangeOptions(options);
 

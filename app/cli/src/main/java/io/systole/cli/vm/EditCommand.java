@@ -56,7 +56,7 @@ final class EditCommand extends ClusterCommand {
     private final Flag force =
             options.named("--force")
                     .flag(
-                            "Accept a disk that seems to be local, missing or outdated, and another firmware for the saved UEFI variables.");
+                            "Accept a disk that seems to be local, missing or outdated, a copy of the definition that is older than the current version, and another firmware for the saved UEFI variables.");
     private final Value<Path> stateDirectory = LibvirtTakeover.option(options);
     private final Flag resetTpm =
             options.named("--reset-tpm")

@@ -34,7 +34,7 @@ final class RemoveCommand extends ClusterCommand {
         describe(
                 "remove",
                 "Take a VM out of the cluster, and leave it running.",
-                ExitCodes.CHANGE,
+                ExitCodes.change("12:refused, or the VM does not stop"),
                 "  systole remove web --plan",
                 "  systole remove web --stop");
     }
