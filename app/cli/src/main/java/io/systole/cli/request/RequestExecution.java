@@ -49,7 +49,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
     private final PrintWriter out;
 
     private final ProgressWatcher watcher;
-    private Steps steps = new Steps() {};
+    private VmProcedure.Step beforeChange = () -> {};
     private Optional<Instant> requestDeadline = Optional.empty();
     private String shownPlan = "";
     private List<String> agreedInterruptions = List.of();
@@ -68,22 +68,15 @@ public final class RequestExecution implements RequestSubmission.Requester {
         cluster.setPatience(this::awaitMigrations);
     }
 
-    /// Hooks for work that a command does outside the CIB. They don't run with `--plan`, or without consent.
-    public interface Steps {
-        /// Runs before the CIB is changed, and again if the configuration has changed meanwhile.
-        default void beforeChange() throws InterruptedException {}
-
-        /// Runs after the CIB is changed, even if an earlier command made the change.
-        default void afterChange() throws InterruptedException {}
-    }
-
-    public int run(Request request, Steps commandSteps) throws InterruptedException {
-        steps = commandSteps;
-        return run(request);
-    }
-
     /// Executes the request, or only shows its plan with `--plan`, and returns the exit code.
     public int run(Request request) throws InterruptedException {
+        return run(new VmProcedure(request, () -> {}, () -> {}));
+    }
+
+    /// Like [#run(Request)], with steps outside the CIB.
+    public int run(VmProcedure procedure) throws InterruptedException {
+        Request request = procedure.request();
+        beforeChange = procedure.beforeChange();
         if (options.plan.isGiven()) return showPlan(request);
         Instant deadline = options.deadline(cluster.now());
         requestDeadline = Optional.of(deadline);
@@ -98,7 +91,7 @@ public final class RequestExecution implements RequestSubmission.Requester {
             RequestSubmission.submit(cluster, request, options.reason.given(), this)
                     .ifPresent(RequestExecution::fail);
         }
-        steps.afterChange();
+        procedure.afterChange().run();
         if (options.noWait.isGiven()) {
             // Say that the cluster continues, unless nothing was changed and nothing is under way.
             if (objection.isEmpty()
@@ -175,12 +168,12 @@ public final class RequestExecution implements RequestSubmission.Requester {
     }
 
     /// Asks for any consent that is still missing, and throws a [Failure] if it is denied. Returns true if the operator was
-    /// asked: time has passed, so the request is planned again. Otherwise [Steps#beforeChange] runs, and the change follows.
+    /// asked: time has passed, so the request is planned again. Otherwise [VmProcedure#beforeChange] runs, and the change follows.
     @Override
     public boolean getConsent(ChangePlan plan, List<String> interrupted)
             throws InterruptedException {
         if (agree(interrupted) || agreeToOverride(plan.overriddenPins())) return true;
-        steps.beforeChange();
+        beforeChange.run();
         return false;
     }
 

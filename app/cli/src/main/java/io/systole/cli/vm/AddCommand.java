@@ -1,24 +1,24 @@
 package io.systole.cli.vm;
 
 import io.systole.cli.access.ClusterAccess;
-import io.systole.cli.access.ClusterCommand;
-import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
-import io.systole.cli.vm.DomainInventory.Found;
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.Definition.Kind;
+import io.systole.control.lifecycle.StateOptions;
+import io.systole.control.lifecycle.TargetHosts;
+import io.systole.control.lifecycle.VmFailure;
+import io.systole.control.lifecycle.VmImporter;
+import io.systole.control.lifecycle.VmProcedure;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.UUID;
 
 /// `systole add`: puts libvirt or Xen domains under the cluster's control. It parses the options; [VmImporter] does the work.
-final class AddCommand extends ClusterCommand {
+final class AddCommand extends VmCommand {
 
     private final Values<String> names =
             options.positionalList("0..*", "DOMAIN", "A libvirt domain or Xen guest on any host.");
@@ -53,67 +53,56 @@ final class AddCommand extends ClusterCommand {
         describe(
                 "add",
                 "Put VMs under the cluster's control, without a restart.",
-                TargetHosts.EXIT_CODES,
+                EXIT_CODES,
                 "  systole add db app",
                 "  systole add --file web.xml --plan");
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    int run() throws InterruptedException {
         if (names.given().isEmpty() == file.given().isEmpty())
-            throw usage("Name either domains or --file.");
+            throw VmFailure.usage("Name either domains or --file.");
         if (id.given().isPresent() && names.given().size() > 1)
-            throw usage("--name is for a single domain.");
-        Map<String, String> agentParameters = parameters();
-        var hosts = TargetHosts.of(this);
-        Optional<Found> fromFile = file.given().map(it -> read(hosts, it));
-        List<String> wanted =
-                fromFile.map(it -> List.of(it.definition().name()))
-                        .orElseGet(() -> names.given().stream().distinct().toList());
-        var importer =
-                new VmImporter(
-                        hosts,
-                        new DomainInventory(hosts, wanted),
-                        new VmImporter.Choices(
-                                id.given(),
-                                directory.given().map(AddCommand::absolute),
-                                stateDirectory.given().map(AddCommand::absolute),
-                                agentParameters,
-                                stopped.isGiven(),
-                                force.isGiven()));
-        wanted.forEach(it -> importer.add(it, fromFile));
-        return importer.run(new RequestExecution(hosts.cluster, change, this));
+            throw VmFailure.usage("--name is for a single domain.");
+        var state =
+                new StateOptions(
+                        absolute(stateDirectory),
+                        /* resets= */ List.of(),
+                        /* takesGuest= */ false,
+                        UUID::randomUUID);
+        var choices =
+                new VmImporter.Choices(
+                        id.given(),
+                        absolute(directory),
+                        state,
+                        parameters(),
+                        stopped.isGiven(),
+                        force.isGiven());
+        TargetHosts hosts = targetHosts();
+        VmProcedure procedure = plan(hosts, choices);
+        return new RequestExecution(hosts.cluster, change, this).run(procedure);
     }
 
-    private static String absolute(Path path) {
-        return path.toAbsolutePath().normalize().toString();
-    }
-
-    private static Found read(TargetHosts hosts, Path path) {
-        String text = DefinitionLoader.read(path);
-        Definition definition =
-                DefinitionLoader.validate(hosts, Kind.of(text), text, path.toString());
-        if (definition.name().isEmpty())
-            throw DefinitionLoader.invalid(path + ": the setting name is missing.");
-        return new Found(definition, hosts.here, absolute(path), path.toString());
+    private VmProcedure plan(TargetHosts hosts, VmImporter.Choices choices) {
+        if (file.given().isEmpty())
+            return VmImporter.ofDomains(hosts, choices, names.given().stream().distinct().toList());
+        Path path = file.given().get();
+        return VmImporter.ofFile(
+                hosts, choices, read(path), absolute(file).orElseThrow(), path.toString());
     }
 
     private Map<String, String> parameters() {
         var all = new LinkedHashMap<String, String>();
         for (String text : parameters.given()) {
             if (!text.matches("\\w+=\\P{Cntrl}*"))
-                throw usage("--param needs NAME=VALUE, not '%s'.".formatted(text));
+                throw VmFailure.usage("--param needs NAME=VALUE, not '%s'.".formatted(text));
             String[] pair = text.split("=", 2);
             if (List.of("config", "xmfile", "name", "hypervisor").contains(pair[0]))
-                throw usage(
+                throw VmFailure.usage(
                         "--param can't set %s, by which the agent finds the guest."
                                 .formatted(pair[0]));
             all.put(pair[0], pair[1]);
         }
         return all;
-    }
-
-    static Failure usage(String message) {
-        return new Failure(Failure.USAGE, message);
     }
 }

@@ -1,5 +1,4 @@
-/// `systole add`, `edit` and `remove`: put VMs under the cluster's control, change their definitions on all hosts, and release
-/// them.
+/// `systole add`, `edit` and `remove`: their options, the editor and their exit codes. `control.lifecycle` has the protocol.
 @NullMarked
 package io.systole.cli.vm;
 

@@ -1,7 +1,9 @@
 package io.systole.control.definition;
 
 import io.systole.model.NodeName;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Root access to the definition files and hypervisors of the hosts, by a fixed set of [Verb]s. Implementations are thread-safe.
 public interface DomainHosts {
@@ -88,4 +90,11 @@ public interface DomainHosts {
 
     /// Makes the calls in their order, over one connection, and returns a reply for each.
     List<Reply> execute(NodeName host, List<Call> calls);
+
+    /// Makes each host's calls, if possible on all hosts at once.
+    default Map<NodeName, List<Reply>> executeAll(Map<NodeName, List<Call>> calls) {
+        var replies = new LinkedHashMap<NodeName, List<Reply>>();
+        calls.forEach((host, own) -> replies.put(host, execute(host, own)));
+        return replies;
+    }
 }

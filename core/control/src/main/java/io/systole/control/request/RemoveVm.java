@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The request for the first step of `systole remove`. `RemoveCommand` takes the later steps, such as erasing histories.
+/// The request for the first step of `systole remove`. `VmRemoval` takes the later steps, such as erasing histories.
 ///
 /// It begins a [ResourceRelease], which takes the VM out of the configuration at once and leaves the guest running. With
 /// `isStopping` it only stops the VM, detached from its dependants so that they keep running. The VM stays configured until

@@ -11,7 +11,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -87,6 +89,19 @@ public final class SshHosts implements DomainHosts {
         String error = errors.isEmpty() ? "the connection has ended early" : errors.getLast();
         while (replies.size() < calls.size()) replies.add(new Reply(Outcome.UNREACHABLE, error));
         return List.copyOf(replies);
+    }
+
+    @Override
+    public Map<NodeName, List<Reply>> executeAll(Map<NodeName, List<Call>> calls) {
+        var asked = new LinkedHashMap<NodeName, CompletableFuture<List<Reply>>>();
+        calls.forEach((host, own) ->
+                asked.put(
+                        host,
+                        CompletableFuture.supplyAsync(
+                                () -> execute(host, own), Thread::startVirtualThread)));
+        var replies = new LinkedHashMap<NodeName, List<Reply>>();
+        asked.forEach((host, future) -> replies.put(host, future.join()));
+        return replies;
     }
 
     /// Returns the script and the calls as one compound command, so that the shell runs nothing if the input is truncated.

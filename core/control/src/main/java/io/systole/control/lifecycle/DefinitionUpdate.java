@@ -1,9 +1,7 @@
-package io.systole.cli.vm;
+package io.systole.control.lifecycle;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OutdatedDisk;
-import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Failure;
 import io.systole.control.ClusterReply;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DomainComparison;
@@ -30,7 +28,7 @@ import java.util.stream.Stream;
 final class DefinitionUpdate {
     private static final String REPEAT =
             "The copies may differ now. Repeat the command to continue.";
-    private static final int ATTEMPTS = 10;
+    
 
     /// The planned update of one VM.
     ///
@@ -167,30 +165,21 @@ final class DefinitionUpdate {
     void carryOut() {
         takeover.saveState(REPEAT);
         copies.write(REPEAT);
-        recordInCib();
+        Optional<String> refusal = hosts.cluster.cluster().update(this::recordInCib).refusal();
+if (refusal.isPresent()) throw new VmFailure(VmFailure.Kind.FAILED, "The cluster refused the new version: %s\n%s".formatted(refusal.get(), REPEAT));
         takeover.finish(REPEAT);
     }
 
-    /// Records the new versions and outdated disks in the CIB, and retries if the change is refused. The files are written
-    /// already, so this does not wait for migrations.
-    private void recordInCib() {
-        for (int attempt = 1; ; attempt++) {
-            Element document = hosts.cluster.document();
-            Element changed = document;
-            var all = DefinitionNotes.all(document);
-            for (var it : noteChanges.entrySet()) {
-                DefinitionNotes present = all.getOrDefault(it.getKey(), DefinitionNotes.NONE);
-                if (!it.getValue().apply(present).equals(present))
-                    changed = it.getValue().apply(present).in(changed, it.getKey());
-            }
-            if (changed == document) return;
-            ClusterReply reply = hosts.cluster.changeAtOnce(document, changed);
-            if (reply.isAccepted()) return;
-            String reason = reply.refusal().orElseThrow();
-            if (attempt == ATTEMPTS)
-                throw new Failure(
-                        ExitCodes.FAILED,
-                        "The cluster refused the new version: %s\n%s".formatted(reason, REPEAT));
+    /// Records the new versions and outdated disks in the CIB. The files are written already, so this does not wait for
+    /// migrations.
+    private ClusterReply recordInCib(Element basis) {
+        Element changed = basis;
+        var all = DefinitionNotes.all(basis);
+        for (var it : noteChanges.entrySet()) {
+            DefinitionNotes present = all.getOrDefault(it.getKey(), DefinitionNotes.NONE);
+            DefinitionNotes wanted = it.getValue().apply(present);
+            if (!wanted.equals(present)) changed = wanted.in(changed, it.getKey());
         }
+        return changed == basis ? ClusterReply.accepted() : hosts.cluster.changeAtOnce(basis, changed);
     }
 }

@@ -1,15 +1,13 @@
-package io.systole.cli.vm;
+package io.systole.control.lifecycle;
 
-import io.systole.cli.access.ClusterCommand;
-import io.systole.cli.access.RemoteAccess;
-import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Failure;
 import io.systole.control.definition.DomainHosts;
 import io.systole.control.definition.DomainHosts.Call;
 import io.systole.control.definition.DomainHosts.Outcome;
 import io.systole.control.definition.DomainHosts.Reply;
 import io.systole.control.edit.CibValues;
 import io.systole.control.execution.OperatedCluster;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.PrecheckPolicy;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
@@ -17,30 +15,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Sends the file and hypervisor calls of `systole add` and `systole edit` to the hosts, in parallel, and turns errors into a
-/// [Failure]. Each online cluster node must answer; offline hosts and remote nodes are used only if they answer.
-final class TargetHosts {
-    static final List<String> EXIT_CODES =
-            List.of(
-                    " 0:done; with --plan: there is nothing to change",
-                    " 1:a file could not be written, or the cluster refused the change",
-                    "10:with --plan: something would change, without an outage",
-                    "11:something would be interrupted, and --yes is missing",
-                    "12:the cluster can't run the VM as it is, for example on a local disk",
-                    "64:invalid usage, or the name is taken",
-                    "66:there is no such domain, VM or file",
-                    "69:a host does not answer, or this is not a host of the cluster",
-                    "75:timed out while still in progress",
-                    "77:not root",
-                    "78:the definition is invalid");
-
+/// [VmFailure]. Each online cluster node must answer; offline hosts and remote nodes are used only if they answer.
+public final class TargetHosts {
     private static final String UNCHANGED = "Nothing has been changed.";
 
-    final OperatedCluster cluster;
+    public final OperatedCluster cluster;
 
     /// The host on which the command runs or, if that is not known, the first host of the cluster.
     final NodeName here;
@@ -48,7 +31,11 @@ final class TargetHosts {
     private final DomainHosts domainHosts;
     private final List<NodeName> answering;
 
-    private TargetHosts(OperatedCluster cluster, DomainHosts domainHosts) {
+    public TargetHosts(OperatedCluster cluster, DomainHosts domainHosts) {
+        // Until this host has joined, all hosts seem offline and all VMs stopped.
+        if (!CibValues.isAnyHostOnline(cluster.document()))
+            throw new VmFailure(
+                    VmFailure.Kind.UNREACHABLE, "Try again when this host has joined the cluster.");
         this.cluster = cluster;
         this.domainHosts = domainHosts;
         this.answering = new ArrayList<>(cluster.snapshot().hosts());
@@ -59,25 +46,9 @@ final class TargetHosts {
                         .orElseGet(answering::getFirst);
     }
 
-    static TargetHosts of(ClusterCommand command) {
-        String name = "`systole %s`".formatted(command.command().name());
-        var notHere =
-                new Failure(
-                        Failure.UNAVAILABLE,
-                        name
-                                + " copies files, so it needs a real host: run it as root on a host of the cluster, without --server or SYSTOLE_SERVER.");
-        if (command.access() instanceof RemoteAccess) throw notHere;
-        OperatedCluster cluster = command.connect();
-        DomainHosts domainHosts = cluster.cluster().domainHosts().orElseThrow(() -> notHere);
-        if (!domainHosts.isAllowed())
-            throw new Failure(
-                    Failure.NOT_ALLOWED,
-                    "Only root may use %s, because it writes files on all hosts.".formatted(name));
-        // Until this host has joined, all hosts seem offline and all VMs stopped.
-        if (!CibValues.isAnyHostOnline(cluster.document()))
-            throw new Failure(
-                    Failure.UNAVAILABLE, "Try again when this host has joined the cluster.");
-        return new TargetHosts(cluster, domainHosts);
+    /// Returns the VMs that have a definition.
+    public List<Guest> guests() {
+        return PrecheckPolicy.defined(cluster.snapshot(), here);
     }
 
     List<NodeName> answering() {
@@ -137,13 +108,13 @@ final class TargetHosts {
         return replies;
     }
 
-    /// Sends the calls and returns the replies by host and call. Each reply is `OK` or `ABSENT`; an error throws a [Failure].
+    /// Sends the calls and returns the replies by host and call. Each reply is `OK` or `ABSENT`; an error throws a [VmFailure].
     Map<NodeName, Map<Call, Reply>> read(
             List<NodeName> hosts, Function<NodeName, List<Call>> calls) {
         return ask(hosts, calls, UNCHANGED);
     }
 
-    /// Sends calls that change the hosts. An error throws a [Failure].
+    /// Sends calls that change the hosts. An error throws a [VmFailure].
     ///
     /// @param remedy the sentence that follows an error
     void change(Map<NodeName, List<Call>> calls, String remedy) {
@@ -175,30 +146,22 @@ final class TargetHosts {
 
     private Map<NodeName, List<Reply>> inParallel(
             List<NodeName> hosts, Function<NodeName, List<Call>> calls) {
-        var asked = new LinkedHashMap<NodeName, CompletableFuture<List<Reply>>>();
-        for (NodeName host : hosts) {
-            List<Call> own = calls.apply(host);
-            if (!own.isEmpty())
-                asked.put(
-                        host,
-                        CompletableFuture.supplyAsync(
-                                () -> domainHosts.execute(host, own), Thread::startVirtualThread));
-        }
-        var replies = new LinkedHashMap<NodeName, List<Reply>>();
-        asked.forEach((host, future) -> replies.put(host, future.join()));
-        return replies;
+        var asked = new LinkedHashMap<NodeName, List<Call>>();
+        hosts.forEach(it -> asked.put(it, calls.apply(it)));
+        asked.values().removeIf(List::isEmpty);
+        return domainHosts.executeAll(asked);
     }
 
-    private static Failure failure(NodeName host, Call call, Reply reply, String remedy) {
+    private static VmFailure failure(NodeName host, Call call, Reply reply, String remedy) {
         String error = reply.text().strip().replace("\n", "; ");
         if (reply.outcome() == Outcome.UNREACHABLE && error.startsWith(Reply.LATE))
-            return new Failure(
-                    Failure.UNAVAILABLE,
+            return new VmFailure(
+                    VmFailure.Kind.UNREACHABLE,
                     "%s gives %s. It may be overloaded, or its libvirt or a mount may hang. See: systole status\n%s"
                             .formatted(host, error, remedy));
         if (reply.outcome() == Outcome.UNREACHABLE)
-            return new Failure(
-                    Failure.UNAVAILABLE,
+            return new VmFailure(
+                    VmFailure.Kind.UNREACHABLE,
                     "%1$s can't be reached (%2$s). `ssh %1$s true` must work for root without a prompt.\n%3$s"
                             .formatted(host, error, remedy));
         String what =
@@ -218,7 +181,7 @@ final class TargetHosts {
                     case DISABLE_AUTOSTART ->
                             "The autostart of %s can't be switched off".formatted(call.subject());
                 };
-        return new Failure(
-                ExitCodes.FAILED, "%s on %s (%s).\n%s".formatted(what, host, error, remedy));
+        return new VmFailure(
+                VmFailure.Kind.FAILED, "%s on %s (%s).\n%s".formatted(what, host, error, remedy));
     }
 }

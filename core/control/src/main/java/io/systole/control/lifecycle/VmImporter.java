@@ -1,10 +1,5 @@
-package io.systole.cli.vm;
+package io.systole.control.lifecycle;
 
-import static io.systole.cli.vm.AddCommand.usage;
-
-import io.systole.cli.command.Failure;
-import io.systole.cli.request.RequestExecution;
-import io.systole.cli.vm.DomainInventory.Found;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DomainFact.Fact;
 import io.systole.control.definition.DomainHosts.Call;
@@ -12,6 +7,7 @@ import io.systole.control.definition.DomainHosts.Verb;
 import io.systole.control.definition.HostUse;
 import io.systole.control.definition.StateCopy;
 import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.lifecycle.DomainInventory.Found;
 import io.systole.control.request.AddVms;
 import io.systole.control.vm.NewVm;
 import io.systole.control.vm.VmResources;
@@ -30,7 +26,7 @@ import java.util.stream.Stream;
 /// Adds domains to the cluster as resources, for `systole add`. It first saves their TPM state and UEFI variables, copies the
 /// definitions to the hosts and disables autostart. Only then does it create the resources, because a resource agent can't see a
 /// guest without its definition.
-final class VmImporter {
+public final class VmImporter {
     /// The end of the message if a step fails before the CIB is changed.
     private static final String REPEAT =
             "The cluster is unchanged. Repeat the command to continue.";
@@ -40,10 +36,10 @@ final class VmImporter {
     /// @param id the name of the resource, from `--name`
     /// @param directory where the hosts keep the definition
     /// @param isStopped whether a guest that is shut off stays off
-    record Choices(
+    public record Choices(
             Optional<String> id,
             Optional<String> directory,
-            Optional<String> stateDirectory,
+            StateOptions state,
             Map<String, String> parameters,
             boolean isStopped,
             boolean isForced) {}
@@ -82,37 +78,58 @@ final class VmImporter {
 
     private final Map<NodeName, List<Call>> autostarts = new LinkedHashMap<>();
 
-    VmImporter(TargetHosts hosts, DomainInventory domains, Choices choices) {
+    private boolean isPrepared;
+
+    private VmImporter(
+            TargetHosts hosts, Choices choices, List<String> wanted, Optional<Found> fromFile) {
         this.choices = choices;
         this.hosts = hosts;
-        this.domains = domains;
+        this.domains = new DomainInventory(hosts, wanted);
         this.resources = new VmResources(hosts.cluster.snapshot());
+        for (String domain : wanted) add(domain, fromFile);
     }
 
-    /// Validates a domain, and notes it for [#run]. A domain that the cluster has already is no error, so that an
+    /// Plans the addition of domains that the hosts know.
+    public static VmProcedure ofDomains(TargetHosts hosts, Choices choices, List<String> domains) {
+        return new VmImporter(hosts, choices, domains, Optional.empty()).procedure();
+    }
+
+    /// Plans the addition of the domain that a file on this host defines.
+    ///
+    /// @param origin the file's absolute `path` as the operator has written it
+    public static VmProcedure ofFile(
+            TargetHosts hosts, Choices choices, String text, String path, String origin) {
+        var definition = DefinitionLoader.validate(hosts, Definition.Kind.of(text), text, origin);
+        if (definition.name().isEmpty())
+            throw VmFailure.invalid(origin + ": the setting name is missing.");
+        var found = Optional.of(new Found(definition, hosts.here, path, origin));
+        return new VmImporter(hosts, choices, List.of(definition.name()), found).procedure();
+    }
+
+    /// Validates a domain, and notes it for [#procedure]. A domain that the cluster has already is no error, so that an
     /// interrupted command can be repeated.
     ///
     /// @param fromFile the definition that `--file` gives
-    void add(String domain, Optional<Found> fromFile) {
+    private void add(String domain, Optional<Found> fromFile) {
         String name = choices.id().orElse(domain);
         Optional<String> owner = domains.owner(domain);
         if (owner.isPresent() && choices.id().isPresent() && !owner.get().equals(name))
-            throw usage(
+            throw VmFailure.usage(
                     "The cluster has the domain %s already, as the resource %s."
                             .formatted(domain, owner.get()));
         ids.add(owner.orElse(name));
         if (owner.isPresent()) return;
         Found found = fromFile.orElseGet(() -> domains.find(domain));
         if (!Definition.isUsableName(domain))
-            throw usage(
+            throw VmFailure.usage(
                     "The resource agents can't handle the domain name '%s'. Rename the domain: use letters, digits and _.+@:- but not digits alone."
                             .formatted(domain));
         if (!name.matches("[A-Za-z_][\\w.-]*"))
-            throw usage(
+            throw VmFailure.usage(
                     "'%s' is not a valid name for a resource: it begins with a letter, and has only letters, digits and _.- in it. Choose one with --name."
                             .formatted(name));
         if (resources.isTaken(name))
-            throw usage(
+            throw VmFailure.usage(
                     "The name '%s' is taken in the cluster's configuration. Choose another with --name."
                             .formatted(name));
         if (!choices.isStopped()) domains.requireKnownState(domain);
@@ -168,16 +185,16 @@ final class VmImporter {
                                 || storage.on(vm.found().home()).isShared(own));
         String path = stays ? own : usualPath(vm);
         if (!path.matches("/[\\p{L}\\w./+@:-]+"))
-            throw usage(
+            throw VmFailure.usage(
                     "The resource agents can't handle the path '%s'. Choose another with --directory."
                             .formatted(path));
         if (path.matches(Definition.HYPERVISOR_FILES))
-            throw usage(
+            throw VmFailure.usage(
                     "%s belongs to the hypervisor. Choose another place with --directory."
                             .formatted(path));
         domains.resourceUsing(path)
                 .ifPresent(it -> {
-                    throw usage(
+                    throw VmFailure.usage(
                             "%s is the definition of %s. Choose another place with --directory."
                                     .formatted(path, it));
                 });
@@ -195,7 +212,8 @@ final class VmImporter {
     private Stream<String> sources(Candidate vm) {
         return Stream.of(
                         StorageLocator.sources(vm.uses()),
-                        LibvirtTakeover.sources(vm.found().definition(), choices.stateDirectory()),
+                        LibvirtTakeover.sources(
+                                vm.found().definition(), choices.state().directory()),
                         Stream.of(usualPath(vm), vm.found().file()))
                 .flatMap(it -> it)
                 .filter(it -> !it.isEmpty());
@@ -215,12 +233,12 @@ final class VmImporter {
         var needs = new LinkedHashSet<String>();
         try {
             needs.addAll(storage.resources(vm.id(), vm.uses(), vm.home(), choices.isForced()));
-        } catch (Failure refusal) {
+        } catch (VmFailure refusal) {
             // Add the warnings, so that the operator can fix everything in one edit.
             var lines =
                     new ArrayList<>(DefinitionLoader.warnings(vm.id(), vm.found().definition()));
             lines.add(refusal.getMessage());
-            throw new Failure(refusal.exitCode(), String.join("\n", lines));
+            throw new VmFailure(refusal.kind(), String.join("\n", lines));
         }
         var prepared =
                 takeover.prepare(
@@ -234,7 +252,7 @@ final class VmImporter {
         prepared.obstacle()
                 .ifPresent(it -> {
                     if (!choices.isForced())
-                        throw ConfiguredVm.refusal(it + " To add it anyway, add --force.");
+                        throw VmFailure.refusal(it + " To add it anyway, add --force.");
                     remarks.add("Warning: " + it);
                 });
         Definition definition = prepared.definition();
@@ -267,15 +285,13 @@ final class VmImporter {
         return added;
     }
 
-    /// Plans the addition of all noted domains, executes it, and returns the exit code.
-    int run(RequestExecution execution) throws InterruptedException {
+    private VmProcedure procedure() {
         var storage = new StorageLocator(hosts, candidates.stream().flatMap(this::sources));
         var fileHosts = new LinkedHashMap<String, DefinitionCopies.FileHosts>();
         for (Candidate vm : candidates)
             fileHosts.put(path(vm, storage), storage.fileHosts(path(vm, storage), vm.home()));
         var copies = new DefinitionCopies(hosts, fileHosts);
-        var takeover =
-                new LibvirtTakeover(hosts, storage, StateOptions.in(choices.stateDirectory()));
+        var takeover = new LibvirtTakeover(hosts, storage, choices.state());
         List<NewVm> vms =
                 candidates.stream()
                         .map(it -> plan(it, path(it, storage), storage, takeover, copies))
@@ -288,30 +304,23 @@ final class VmImporter {
         remarks.addAll(0, takeover.remarks());
         remarks.addAll(0, copies.remarks());
         var histories = new HistoryEraser(hosts.cluster, REPEAT);
-        return execution.run(
+        return new VmProcedure(
                 new AddVms(ids, vms, choices.isStopped(), remarks),
-                new RequestExecution.Steps() {
-                    private boolean isPrepared;
-
-                    @Override
-                    public void beforeChange() throws InterruptedException {
-                        // This method is called again if the request has to be planned again.
-                        if (isPrepared) return;
-                        takeover.saveState(REPEAT);
-                        copies.write(REPEAT);
-                        hosts.change(autostarts, REPEAT);
-                        // A host would skip the probe if it still had the history of a former
-                        // resource with this name.
-                        histories.erase(ids);
-                        isPrepared = true;
-                    }
-
-                    @Override
-                    public void afterChange() throws InterruptedException {
-                        // Complete any `systole remove` that was left unfinished.
-                        histories.endRelease();
-                        takeover.finish("The VM is in the cluster. Do not use that definition.");
-                    }
+                () -> {
+                    // This step is repeated if the request has to be planned again.
+                    if (isPrepared) return;
+                    takeover.saveState(REPEAT);
+                    copies.write(REPEAT);
+                    hosts.change(autostarts, REPEAT);
+                    // A host would skip the probe if it still had the history of a former
+                    // resource with this name.
+                    histories.erase(ids);
+                    isPrepared = true;
+                },
+                () -> {
+                    // Complete any `systole remove` that was left unfinished.
+                    histories.endRelease();
+                    takeover.finish("The VM is in the cluster. Do not use that definition.");
                 });
     }
 }

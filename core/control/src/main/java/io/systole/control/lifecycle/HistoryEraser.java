@@ -1,8 +1,6 @@
-package io.systole.cli.vm;
+package io.systole.control.lifecycle;
 
 import io.systole.cib.document.Element;
-import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Failure;
 import io.systole.control.CibStore;
 import io.systole.control.ClusterReply;
 import io.systole.control.edit.ResourceRelease;
@@ -33,8 +31,8 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
                             .toList();
             if (left.isEmpty()) return document;
             if (cluster.now().isAfter(deadline))
-                throw new Failure(
-                        ExitCodes.FAILED,
+                throw new VmFailure(
+                        VmFailure.Kind.FAILED,
                         "The history of %s can't be erased (%s). %s"
                                 .formatted(NameList.and(left), error, remedy));
             if (!cluster.now().isBefore(next)) {
@@ -69,8 +67,8 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
         cluster.cluster()
                 .update(update)
                 .ifRefused(reason -> {
-                    throw new Failure(
-                            ExitCodes.FAILED,
+                    throw new VmFailure(
+                            VmFailure.Kind.FAILED,
                             "The cluster refused it: %s. %s".formatted(reason, remedy));
                 });
     }

@@ -1,4 +1,4 @@
-package io.systole.cli.vm;
+package io.systole.control.lifecycle;
 
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DefinitionCopy;
@@ -113,7 +113,7 @@ final class DefinitionEdit {
         Stream.concat(backingFiles, formerImages)
                 .findFirst()
                 .ifPresent(it -> {
-                    throw ConfiguredVm.refusal(
+                    throw VmFailure.refusal(
                             "The new definition names %s, but since a snapshot or a pivot %s writes to %s, and its next start would lose that data. Begin with the current definition (systole edit %2$s), or add --force."
                                     .formatted(it.defined(), vm.id(), it.used()));
                 });
@@ -127,7 +127,7 @@ final class DefinitionEdit {
         Definition guest =
                 vm.dump(hosts, Verb.DUMP_LIVE, definition.name())
                         .orElseThrow(() ->
-                                ConfiguredVm.refusal(
+                                VmFailure.refusal(
                                         "--from-guest needs a guest that runs under libvirt. To change the definition yourself: systole edit "
                                                 + vm.id()));
         // A precheck reports it if libvirt's persistent definition has changes of its own.
@@ -186,7 +186,7 @@ final class DefinitionEdit {
             // not read the saved variables.
             boolean mayFit = !saved.conflictsWith(wanted);
             if (mayFit && (isForced || !saved.mayNotFit(wanted))) continue;
-            throw ConfiguredVm.refusal(
+            throw VmFailure.refusal(
                     "%s has %s, but the new definition needs %s, and libvirt converts nothing. To give the saved state up, stop the VM and add --reset-%s.%s"
                             .formatted(
                                     vm.id(),
@@ -246,16 +246,16 @@ final class DefinitionEdit {
     private void checkIdentity(Definition definition) {
         if (former.isPresent() && former.get().name().equals(definition.name())) {
             if (!agentsDomain(former.get()).equals(agentsDomain(definition)))
-                throw DefinitionLoader.invalid(
+                throw VmFailure.invalid(
                         "The agent would look for the domain '%s' instead of '%s', because it reads the whole line with the name. Leave that line as it was."
                                 .formatted(agentsDomain(definition), agentsDomain(former.get())));
             if (former.get().uuid().isEmpty()
                     || former.get().uuid().equalsIgnoreCase(definition.uuid())) return;
-            throw DefinitionLoader.invalid(
+            throw VmFailure.invalid(
                     "The UUID of %s must stay %s.".formatted(vm.id(), former.get().uuid()));
         }
         if (former.isPresent())
-            throw DefinitionLoader.invalid(
+            throw VmFailure.invalid(
                     "The domain must keep its name, '%s'. To rename it: systole remove %s --stop, then systole add --file FILE"
                             .formatted(former.get().name(), vm.id()));
         checkNameOnHosts(definition);
@@ -266,11 +266,11 @@ final class DefinitionEdit {
         var domains = new DomainInventory(hosts, /* wanted= */ List.of());
         Optional<String> other = domains.owner(definition.name()).filter(it -> !it.equals(vm.id()));
         if (other.isPresent())
-            throw DefinitionLoader.invalid(
+            throw VmFailure.invalid(
                     "The domain '%s' belongs to %s.".formatted(definition.name(), other.get()));
         if (!ActiveOnHost.hosts(hosts.cluster.document(), vm.id()).isEmpty()
                 && domains.host(definition.name()).isEmpty())
-            throw DefinitionLoader.invalid(
+            throw VmFailure.invalid(
                     "%s runs, but no running domain is named '%s'."
                             .formatted(vm.id(), definition.name()));
     }

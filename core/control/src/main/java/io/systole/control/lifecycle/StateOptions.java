@@ -1,8 +1,10 @@
-package io.systole.cli.vm;
+package io.systole.control.lifecycle;
 
 import io.systole.control.definition.HostUse;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
 
 /// What the options of `systole add` and `systole edit` say about a VM's TPM state and UEFI variables.
 ///
@@ -10,11 +12,12 @@ import java.util.Optional;
 /// @param resets     the saved files to discard, by `--reset-tpm` and `--reset-nvram`
 /// @param takesGuest whether `--from-guest` is given: if the guest was started without its saved files, its present
 ///                   files replace them
-record StateOptions(Optional<String> directory, List<HostUse.Role> resets, boolean takesGuest) {
-    static StateOptions in(Optional<String> directory) {
-        return new StateOptions(directory, /* resets= */ List.of(), /* takesGuest= */ false);
-    }
-
+/// @param uuids      gives a new UUID for a domain that has none, because its state is stored under that
+public record StateOptions(
+        Optional<String> directory,
+        List<HostUse.Role> resets,
+        boolean takesGuest,
+        Supplier<UUID> uuids) {
     /// Returns the name of a state file in options and on the hosts.
     static String word(HostUse.Role role) {
         return role == HostUse.Role.NVRAM ? "nvram" : "tpm";

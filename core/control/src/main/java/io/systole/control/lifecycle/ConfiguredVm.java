@@ -1,8 +1,6 @@
-package io.systole.cli.vm;
+package io.systole.control.lifecycle;
 
 import io.systole.cib.document.Element;
-import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Failure;
 import io.systole.control.definition.CopyChoice;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.Definition.Kind;
@@ -32,14 +30,14 @@ record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, Definit
     /// Returns the named VMs with their present hosts and notes.
     ///
     /// @param names the ids of the resources; empty for all
-    static List<ConfiguredVm> among(TargetHosts hosts, List<Guest> guests, List<String> names) {
+    static List<ConfiguredVm> among(TargetHosts hosts, List<String> names) {
         Element document = hosts.cluster.document();
         var active = ActiveOnHost.in(document);
         var all = DefinitionNotes.all(document);
         List<String> edited = EditedDefinitions.awaitingRestart(document);
         List<NodeName> online = hosts.online();
         var vms = new ArrayList<ConfiguredVm>();
-        for (Guest guest : guests) {
+        for (Guest guest : hosts.guests()) {
             String id = guest.resource();
             if (!names.isEmpty() && !names.contains(id)) continue;
             Optional<NodeName> host =
@@ -52,6 +50,8 @@ record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, Definit
                             host.orElse(hosts.here),
                             edited.contains(id) ? notes : notes.withPendingEdits(Stream.empty())));
         }
+        if (vms.isEmpty() && !names.isEmpty())
+            throw VmFailure.refusal(names.getFirst() + " has left the cluster meanwhile.");
         return vms;
     }
 
@@ -83,7 +83,7 @@ record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, Definit
     /// @param named    the host that `--from` names
     /// @param isForced whether an outdated copy is acceptable
     /// @return empty if no host has one
-    /// @throws Failure if it is unclear which copy is authoritative
+    /// @throws VmFailure if it is unclear which copy is authoritative
     Optional<CopyChoice.Chosen> choose(
             SequencedMap<NodeName, DefinitionCopy> copies,
             Optional<NodeName> named,
@@ -92,27 +92,24 @@ record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, Definit
             case CopyChoice.Chosen it -> Optional.of(it);
             case CopyChoice.None _ -> {
                 if (named.isEmpty() || copies.isEmpty()) yield Optional.empty();
-                throw new Failure(
-                        Failure.NO_INPUT, "%s does not have %s.".formatted(named.get(), file()));
+                throw new VmFailure(
+                        VmFailure.Kind.NOT_FOUND,
+                        "%s does not have %s.".formatted(named.get(), file()));
             }
             case CopyChoice.Conflict(var one, var other) ->
-                    throw refusal(
+                    throw VmFailure.refusal(
                             "%1$s differs between %2$s and %3$s, and the one on %3$s may be newer or edited by hand. Compare them, then name the right one: systole edit %4$s --sync --from HOST"
                                     .formatted(file(), one, other, id()));
             case CopyChoice.Superseded(var by) ->
-                    throw refusal(
+                    throw VmFailure.refusal(
                             "%s has a newer version of %s than %s. To go back to the older one: systole edit %s --file FILE"
                                     .formatted(by, file(), named.orElseThrow(), id()));
             case CopyChoice.OnlyOutdated(var newest) -> {
                 if (isForced) yield Optional.of(newest);
-                throw refusal(
+                throw VmFailure.refusal(
                         "No host that answers has the current version of %s, and the older one on %s may name outdated disks. Bring back a host that has it, or check that copy and add --force."
                                 .formatted(file(), newest.host()));
             }
         };
-    }
-
-    static Failure refusal(String why) {
-        return new Failure(ExitCodes.BLOCKED, why + "\nNothing has been changed.");
     }
 }

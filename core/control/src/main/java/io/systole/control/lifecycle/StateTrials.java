@@ -1,4 +1,4 @@
-package io.systole.cli.vm;
+package io.systole.control.lifecycle;
 
 import static java.util.stream.Collectors.joining;
 

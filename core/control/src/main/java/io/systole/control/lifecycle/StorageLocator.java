@@ -1,8 +1,6 @@
-package io.systole.cli.vm;
+package io.systole.control.lifecycle;
 
 import io.systole.cib.document.Element;
-import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Failure;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DomainHosts.Call;
 import io.systole.control.definition.DomainHosts.Reply;
@@ -65,14 +63,14 @@ final class StorageLocator {
 
     /// Returns the hosts that can use a path now, the preferred one first.
     ///
-    /// @throws Failure if the resource that provides the path runs nowhere
+    /// @throws VmFailure if the resource that provides the path runs nowhere
     List<NodeName> hostsWithAccess(String path, NodeName preferred) {
         Optional<String> resource = on(preferred).resource(path);
         var withAccess = new ArrayList<>(hosts.answering());
         resource.ifPresent(it -> withAccess.retainAll(ActiveOnHost.hosts(document, it)));
         if (withAccess.isEmpty())
-            throw new Failure(
-                    ExitCodes.BLOCKED,
+            throw new VmFailure(
+                    VmFailure.Kind.BLOCKED,
                     "%s lies on %s, which runs nowhere. Start that first."
                             .formatted(path, resource.orElseThrow()));
         if (withAccess.remove(preferred)) withAccess.addFirst(preferred);
@@ -90,14 +88,14 @@ final class StorageLocator {
     /// Returns the resources that provide the VM's files. Optional images count too, because QEMU keeps their storage busy.
     ///
     /// @param home the host from whose view the paths are resolved
-    /// @throws Failure if another host could not use a required file, unless `isForced` is set
+    /// @throws VmFailure if another host could not use a required file, unless `isForced` is set
     List<String> resources(String vm, List<HostUse> uses, NodeName home, boolean isForced) {
         for (HostUse use : uses)
             if ((use.isRequiredFile() || use.role() == HostUse.Role.HOST_DISK) && !isForced)
                 obstacle(use, home)
                         .ifPresent(it -> {
-                            throw new Failure(
-                                    ExitCodes.BLOCKED,
+                            throw new VmFailure(
+                                    VmFailure.Kind.BLOCKED,
                                     "%s could not run on every host: %s If the hosts that may run it do share it, add --force.\nNothing has been changed."
                                             .formatted(vm, it));
                         });

@@ -1,7 +1,5 @@
-package io.systole.cli.vm;
+package io.systole.control.lifecycle;
 
-import io.systole.cli.command.Options;
-import io.systole.cli.command.Options.Value;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DomainEditor;
 import io.systole.control.definition.DomainHosts.Call;
@@ -13,14 +11,12 @@ import io.systole.control.vm.StorageResources;
 import io.systole.model.GuestCapability;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /// Takes domains over from libvirt, for `systole add` and `systole edit`. It copies their TPM state and UEFI variables to shared
@@ -75,14 +71,6 @@ final class LibvirtTakeover {
         this.trials = new StateTrials(hosts);
     }
 
-    static Value<Path> option(Options options) {
-        return options.named("--state-directory")
-                .value(
-                        Path.class,
-                        "DIR",
-                        "Where TPM state and UEFI variables are kept, on shared storage (default: beside the first disk).");
-    }
-
     /// Returns the paths that the [StorageLocator] must look up for this definition.
     static Stream<String> sources(Definition definition, Optional<String> directory) {
         return Stream.of(
@@ -135,13 +123,15 @@ final class LibvirtTakeover {
     }
 
     /// The copy is stored under the domain's UUID, and fits only its firmware, so the definition must name both.
-    private static Definition withUuidAndFirmware(Domain domain) {
+    private Definition withUuidAndFirmware(Domain domain) {
         Definition definition = domain.definition();
         return DomainEditor.withUuid(
                 domain.guest()
                         .map(it -> DomainEditor.withFirmwareOf(definition, it))
                         .orElse(definition),
-                domain.guest().map(Definition::uuid).orElseGet(() -> UUID.randomUUID().toString()));
+                domain.guest()
+                        .map(Definition::uuid)
+                        .orElseGet(() -> options.uuids().get().toString()));
     }
 
     /// Returns the state files that a stop or a start on another host would lose: any TPM state, and UEFI variables on
@@ -197,10 +187,10 @@ final class LibvirtTakeover {
 
     private static void requireResettable(Domain domain, Optional<StateCopy> former) {
         if (former.isEmpty())
-            throw ConfiguredVm.refusal(
+            throw VmFailure.refusal(
                     "Systole keeps no TPM state or UEFI variables of %s.".formatted(domain.vm()));
         if (domain.isRunning())
-            throw ConfiguredVm.refusal(
+            throw VmFailure.refusal(
                     "The state of a running guest can't be reset. Stop it first: systole stop "
                             + domain.vm());
     }

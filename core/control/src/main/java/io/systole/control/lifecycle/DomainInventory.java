@@ -1,7 +1,5 @@
-package io.systole.cli.vm;
+package io.systole.control.lifecycle;
 
-import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Failure;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.Definition.Kind;
 import io.systole.control.definition.DomainFact;
@@ -17,6 +15,7 @@ import io.systole.model.GuestKind;
 import io.systole.model.GuestTool;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
+import io.systole.model.SpellingSuggestion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +51,7 @@ final class DomainInventory {
     /// @param wanted the domains whose definitions are fetched
     DomainInventory(TargetHosts hosts, List<String> wanted) {
         this.hosts = hosts;
-        this.configured = PrecheckPolicy.defined(hosts.cluster.snapshot(), hosts.here);
+        this.configured = hosts.guests();
         String files =
                 configured.stream()
                         .map(it -> it.definition().orElse("") + "\n")
@@ -118,7 +117,7 @@ final class DomainInventory {
 
     /// Returns the host on which the guest runs.
     ///
-    /// @throws Failure if the cluster can't safely adopt the guest: it runs twice, runs without Pacemaker, or is suspended
+    /// @throws VmFailure if the cluster can't safely adopt the guest: it runs twice, runs without Pacemaker, or is suspended
     Optional<NodeName> host(String domain) {
         List<NodeName> running =
                 about(domain, Fact.RUNNING, Fact.XEN_RUNNING)
@@ -126,18 +125,18 @@ final class DomainInventory {
                         .distinct()
                         .toList();
         if (running.size() > 1)
-            throw refusal(
+            throw VmFailure.refusal(
                     "%s runs on %s. Wait for the end of its migration, or stop all copies but one."
                             .formatted(domain, NameList.and(running)));
         for (NodeName host : running)
             if (!CibValues.hasJoined(hosts.cluster.document(), host))
-                throw refusal(
+                throw VmFailure.refusal(
                         "%s runs on %s, where Pacemaker does not run: the cluster would start a second copy. Start Pacemaker there."
                                 .formatted(domain, host));
         about(domain, Fact.SAVED)
                 .findFirst()
                 .ifPresent(it -> {
-                    throw refusal(savedImage(it, !running.isEmpty()));
+                    throw VmFailure.refusal(savedImage(it, !running.isEmpty()));
                 });
         return running.stream().findFirst();
     }
@@ -152,10 +151,10 @@ final class DomainInventory {
                 .formatted(saved.domain(), saved.host(), tool.restoreSavedImage(saved.domain()));
     }
 
-    /// @throws Failure if the guest was not found running, and a host has not answered
+    /// @throws VmFailure if the guest was not found running, and a host has not answered
     void requireKnownState(String domain) {
         if (host(domain).isEmpty() && !hosts.unreachable().isEmpty())
-            throw refusal(
+            throw VmFailure.refusal(
                     "%s may run on %s (no answer), and the cluster would start a second copy. Add it with --stopped, and start it when you know that it does not run there."
                             .formatted(domain, NameList.or(hosts.unreachable())));
     }
@@ -172,7 +171,7 @@ final class DomainInventory {
 
     /// Returns the domain's definition, preferably from the host that runs it.
     ///
-    /// @throws Failure if there is none, or if several are eligible and differ
+    /// @throws VmFailure if there is none, or if several are eligible and differ
     Found find(String domain) {
         Optional<NodeName> running = host(domain);
         Kind kind = kindOf(domain);
@@ -183,13 +182,13 @@ final class DomainInventory {
                 (there.isEmpty() ? all : there).stream().map(it -> read(kind, it)).toList();
         if (found.isEmpty())
             throw running.map(it ->
-                            new Failure(
-                                    Failure.NO_INPUT,
+                            new VmFailure(
+                                    VmFailure.Kind.NOT_FOUND,
                                     "%s runs on %s, but no file in /etc/xen names it. Give its definition with --file."
                                             .formatted(domain, it)))
                     .orElseGet(() -> unknown(domain));
         if (found.stream().map(it -> it.definition().text()).distinct().count() > 1)
-            throw refusal(
+            throw VmFailure.refusal(
                     "The definitions of %s differ: %s. Give the right one with --file."
                             .formatted(
                                     domain,
@@ -218,27 +217,24 @@ final class DomainInventory {
                 .map(it -> DefinitionLoader.ofGuest(text(it), domain));
     }
 
-    private Failure unknown(String domain) {
+    private VmFailure unknown(String domain) {
         List<String> unmanaged =
                 listed.stream()
                         .map(DomainFact::domain)
                         .distinct()
                         .filter(it -> owner(it).isEmpty())
                         .toList();
+        String guess = new SpellingSuggestion(unmanaged).advice(domain);
         String otherwise =
                 unmanaged.isEmpty()
                         ? "--file takes a definition."
                         : "Not in the cluster yet: %s.".formatted(NameList.and(unmanaged));
-        return new Failure(
-                Failure.NO_INPUT,
+        return new VmFailure(
+                VmFailure.Kind.NOT_FOUND,
                 "There is no domain '%s' on %s. %s"
                         .formatted(
                                 domain,
                                 NameList.or(hosts.answering()),
-                                NameLookup.guess(domain, unmanaged, otherwise)));
-    }
-
-    private static Failure refusal(String why) {
-        return new Failure(ExitCodes.BLOCKED, why + "\nNothing has been changed.");
+                                guess.isEmpty() ? otherwise : guess));
     }
 }

@@ -1,4 +1,4 @@
-package io.systole.cli.vm;
+package io.systole.control.lifecycle;
 
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.control.definition.DefinitionCopy;

@@ -1,0 +1,30 @@
+package io.systole.control.lifecycle;
+
+import io.systole.control.ClusterReply;
+import io.systole.cib.document.Element;
+import io.systole.control.edit.ResourceRelease;
+import io.systole.control.execution.OperatedCluster;
+import io.systole.control.execution.ProgressWatcher;
+import io.systole.control.request.Progress;
+import io.systole.control.request.RemoveVm;
+import java.time.Instant;
+
+/// The steps of `systole remove` that follow its request: the resource leaves the configuration, and then its history is
+/// erased. [ResourceRelease] explains why.
+public record VmRemoval(OperatedCluster cluster, RemoveVm request) {
+    /// @param deadline for the stop of the VM
+    public void complete(ProgressWatcher watcher, Instant deadline) throws InterruptedException {
+        var eraser = new HistoryEraser(cluster, request.remedy());
+        // With --stop, the request has only told the cluster to stop the VM.
+        eraser.update(basis -> {
+if (request.objection(basis).isPresent()) return ClusterReply.accepted();
+            Progress progress = watcher.until(request::progress, deadline);
+            if (progress instanceof Progress.Blocked(var sentence))
+                throw new VmFailure(VmFailure.Kind.BLOCKED, sentence + "\n" + request.remedy());
+            if (progress instanceof Progress.UnderWay)
+                throw new VmFailure(VmFailure.Kind.TIMEOUT, "Timed out. " + request.remedy());
+            Element document = cluster.document();
+            return cluster.change(document, ResourceRelease.begin(document, request.vm())); });
+        eraser.endRelease();
+    }
+}
