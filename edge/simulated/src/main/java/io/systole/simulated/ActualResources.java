@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// A *copy* is one resource on one host. During a live migration the copy on the target is paused, and does not count as running.
 public final class ActualResources {
     /// Follows the lives of the guests.
-    interface Listener {
+    public interface Listener {
         default void starting(String resource, NodeName host) {}
 
         default void started(String resource, NodeName host) {}
@@ -120,7 +120,7 @@ public final class ActualResources {
 
     // ---- Changes.
 
-    void listen(Listener newListener) {
+    public void listen(Listener newListener) {
         listener = newListener;
     }
 

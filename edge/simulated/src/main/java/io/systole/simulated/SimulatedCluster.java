@@ -135,6 +135,10 @@ public final class SimulatedCluster implements Cluster {
 
     // ---- Time.
 
+    public SimulatedTime time() {
+        return time;
+    }
+
     public Instant now() {
         return time.now();
     }
@@ -172,14 +176,6 @@ public final class SimulatedCluster implements Cluster {
         superviseMigrations();
         facts.start(Duration.ofSeconds(1));
         services.keepNotes();
-    }
-
-    /// Gives each VM a managed definition, a disk and a state, and starts the tasks that keep them current. Call it before any VM
-    /// has started.
-    public SimulatedDefinitions manageDefinitions() {
-        var definitions = new SimulatedDefinitions(this, time);
-        running.listen(definitions);
-        return definitions;
     }
 
     /// Starts simulating the prechecks and the supervision of migrations.

@@ -248,7 +248,7 @@ public final class SimulatedHost {
                         it -> it.end().accept(() -> ended(running, /* fault= */ Optional.empty())));
     }
 
-    int boots() {
+    public int boots() {
         return boots;
     }
 

@@ -10,7 +10,7 @@ import java.util.PriorityQueue;
 /// The clock and task queue of the simulated cluster. Time advances only from task to task.
 ///
 /// Tasks due at the same instant run in the order in which they were added, so that a seed always gives the same run.
-final class SimulatedTime {
+public final class SimulatedTime {
     private record Task(Instant at, long number, Runnable action) {}
 
     private final PriorityQueue<Task> tasks =
@@ -22,11 +22,11 @@ final class SimulatedTime {
         now = start;
     }
 
-    Instant now() {
+    public Instant now() {
         return now;
     }
 
-    void after(Duration delay, Runnable action) {
+    public void after(Duration delay, Runnable action) {
         at(now.plus(delay), action);
     }
 

@@ -5,17 +5,20 @@ import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.edit.Drain;
+import io.systole.control.edit.ResourceRelease;
+import io.systole.control.edit.TargetRole;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.random.Documents;
+import io.systole.random.definition.DefinitionHost;
+import io.systole.random.definition.SimulatedDefinitions;
+import io.systole.random.definition.SimulatedGuest;
+import io.systole.random.definition.SimulatedOperator;
+import io.systole.random.definition.StepFault;
 import io.systole.simulated.AgentCall;
-import io.systole.simulated.DefinitionHost;
 import io.systole.simulated.Fault;
 import io.systole.simulated.SimulatedCluster;
-import io.systole.simulated.SimulatedDefinitions;
-import io.systole.simulated.SimulatedGuest;
 import io.systole.simulated.SimulatedHost;
-import io.systole.simulated.StepFault;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,7 +48,7 @@ final class DefinitionCluster {
         cluster =
                 new SimulatedCluster(
                         configuration, SimulatedCluster.Setup.usual(pace).with(this::called));
-        definitions = cluster.manageDefinitions();
+        definitions = new SimulatedDefinitions(cluster);
         judge = new DefinitionJudge(cluster, definitions, this::broken);
         cluster.powerOn();
     }
@@ -99,8 +102,19 @@ final class DefinitionCluster {
                             SimulatedGuest::changeState);
             case EDIT -> {
                 judge.count(DefinitionJudge.Count.EDITS);
-                definitions.host(event.host(1)).edit(event.text(0));
+                operator(event.host(1)).edit(event.text(0));
             }
+            case EDIT_FROM_GUEST -> operator(event.host(1)).adoptFromGuest(event.text(0));
+            case MOVE_STATE -> operator(event.host(1)).moveState(event.text(0), event.text(2));
+            case ADD_VM -> add(event.text(0), event.host(1));
+            case REMOVE_VM, STOP_AND_REMOVE_VM ->
+                    operator(event.host(1))
+                            .remove(event.text(0), event.kind() == Event.Kind.STOP_AND_REMOVE_VM);
+            case HAND_TO_LIBVIRT ->
+                    cluster.running()
+                            .host(event.text(0))
+                            .filter(_ -> judge.isReleased(event.text(0)))
+                            .ifPresent(it -> definitions.handToLibvirt(event.text(0), it));
             case DELETE_DEFINITIONS -> host(event).copies().delete();
             case BACK_UP_DEFINITIONS -> host(event).copies().backUp();
             case RESTORE_DEFINITIONS -> {
@@ -121,6 +135,15 @@ final class DefinitionCluster {
             default -> throw new IllegalArgumentException(event + " is not for definitions");
         }
         judge.update();
+    }
+
+    private SimulatedOperator operator(NodeName host) {
+        return definitions.host(host).operator(this::log);
+    }
+
+    private void add(String vm, NodeName host) {
+        judge.beginsAddition(vm);
+        operator(host).add(vm);
     }
 
     private DefinitionHost host(Event event) {
@@ -150,11 +173,26 @@ final class DefinitionCluster {
         for (SimulatedHost host : cluster.hosts())
             change(it -> Drain.end(it, host.name(), cluster.now()));
         pass(RECOVERY);
+        NodeName first = cluster.hosts().getFirst().name();
+        // The operator repeats the commands that were interrupted, and takes each VM back.
+        for (String vm : vms) {
+            if (TargetRole.isStopped(cluster.document(), vm)
+                    || (!judge.isConfigured(vm)
+                            && ResourceRelease.resources(cluster.document()).contains(vm))) {
+                operator(first).remove(vm, /* isStopping= */ false);
+                pass(RECOVERY);
+            }
+            if (!judge.isConfigured(vm)
+                    || ResourceRelease.resources(cluster.document()).contains(vm)) {
+                add(vm, first);
+                pass(RECOVERY);
+            }
+        }
         for (String vm : vms) {
             if (judge.needsOperator(vm)) {
                 judge.count(DefinitionJudge.Count.LEFT_TO_OPERATOR);
-                definitions.host(cluster.hosts().getFirst().name()).edit(vm);
-            }
+                operator(first).edit(vm);
+            } else if (judge.isDefinedInLibvirt(vm)) operator(first).edit(vm);
             cluster.cleanUp(vm);
         }
         pass(RECOVERY);

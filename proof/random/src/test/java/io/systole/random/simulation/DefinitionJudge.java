@@ -1,10 +1,15 @@
 package io.systole.random.simulation;
 
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
 import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.edit.ResourceRelease;
+import io.systole.control.edit.ResourceSettings;
 import io.systole.model.NodeName;
+import io.systole.random.definition.SimulatedDefinitions;
+import io.systole.random.definition.SimulatedGuest;
+import io.systole.random.definition.SimulatedLibvirt;
 import io.systole.simulated.SimulatedCluster;
-import io.systole.simulated.SimulatedDefinitions;
-import io.systole.simulated.SimulatedGuest;
 import io.systole.simulated.SimulatedHost;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,8 +18,10 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Judges each boot of a simulated guest: it must have the latest image and state, except inside the windows that the manual
 /// states. It goes by what the guests have really written.
@@ -29,6 +36,8 @@ final class DefinitionJudge {
         CHANGES_OF_IMAGES,
         CHANGES_OF_STATE,
         EDITS,
+        ADDITIONS,
+        REMOVALS,
         BOOTS,
         /// The guest has ended within [#WINDOW] of the change.
         OLD_IMAGE_IN_WINDOW,
@@ -77,6 +86,11 @@ final class DefinitionJudge {
         Instant unhinderedSince = Instant.EPOCH;
         Instant hiddenAt = Instant.EPOCH;
         int starts;
+        int stops;
+        boolean isConfigured = true;
+
+        /// Whether `add` has begun since the removal.
+        boolean isBeingAdded;
     }
 
     private final SimulatedCluster cluster;
@@ -128,14 +142,18 @@ final class DefinitionJudge {
                 count(Count.HIDDEN_GUEST_STARTED_TWICE);
                 return;
             }
+            judgeMembership(name, vm, counters.stops());
             if (counters.starts() > vm.starts) judge(name, vm, guest);
             vm.starts = counters.starts();
             Optional<NodeName> host = cluster.running().host(name);
             if (host.isPresent()) {
                 if (definitions.host(host.get()).copies().of(name).isEmpty()) vm.hiddenAt = now;
-                // The helper skips a guest whose definition is missing.
-                if (!host.equals(vm.host) || isHindered(host.get()) || vm.hiddenAt.equals(now))
-                    vm.unhinderedSince = now;
+                // The helper skips a guest whose definition is missing, or that is not in the
+                // cluster.
+                if (!host.equals(vm.host)
+                        || isHindered(host.get())
+                        || vm.hiddenAt.equals(now)
+                        || !vm.isConfigured) vm.unhinderedSince = now;
                 vm.images.update(guest.writes(), now, vm.unhinderedSince);
                 vm.states.update(guest.state(), now, vm.unhinderedSince);
                 // What the CIB knows is outside any window.
@@ -147,6 +165,42 @@ final class DefinitionJudge {
             vm.host = host;
         });
         lastUpdate = now;
+    }
+
+    private void judgeMembership(String name, Vm vm, int stops) {
+        if (stops > vm.stops && !vm.isConfigured)
+            broken.accept(name + " is stopped after its removal");
+        vm.stops = stops;
+        if (vm.isConfigured == isConfigured(name)) return;
+        vm.isConfigured = !vm.isConfigured;
+        vm.isBeingAdded = false;
+        count(vm.isConfigured ? Count.ADDITIONS : Count.REMOVALS);
+        if (vm.isConfigured && libvirts().anyMatch(it -> it.autostarts(name)))
+            broken.accept(name + " is added with its autostart");
+    }
+
+    /// The added VM must have at least the image that it had when the first `add` began.
+    void beginsAddition(String name) {
+        Vm vm = Objects.requireNonNull(vms.get(name));
+        if (isReleased(name)) vm.images.secure(definitions.guest(name).writes());
+        vm.isBeingAdded = true;
+    }
+
+    boolean isConfigured(String vm) {
+        return ResourceSettings.find(cluster.document(), vm).isPresent();
+    }
+
+    /// Whether the VM is out of the cluster, and no `add` has begun.
+    boolean isReleased(String vm) {
+        return !isConfigured(vm) && !Objects.requireNonNull(vms.get(vm)).isBeingAdded;
+    }
+
+    boolean isDefinedInLibvirt(String vm) {
+        return libvirts().anyMatch(it -> it.defines(vm));
+    }
+
+    private Stream<SimulatedLibvirt> libvirts() {
+        return cluster.hosts().stream().map(it -> definitions.host(it.name()).libvirt());
     }
 
     private boolean isHindered(NodeName host) {
@@ -189,6 +243,7 @@ final class DefinitionJudge {
     /// Returns whether the VM is in one of the two states that the manual leaves to the operator: it is down with an outdated
     /// disk, or all copies of its current version are lost.
     boolean needsOperator(String vm) {
+        if (!isConfigured(vm)) return false;
         DefinitionNotes notes = notes(vm);
         return (!notes.outdatedDisks().isEmpty() && cluster.running().host(vm).isEmpty())
                 || cluster.hosts().stream()
@@ -203,6 +258,11 @@ final class DefinitionJudge {
     }
 
     void expectCurrent(String vm) {
+        if (!isConfigured(vm)) broken.accept(vm + " can't be added");
+        if (isDefinedInLibvirt(vm)) broken.accept("libvirt keeps its own definition of " + vm);
+        Element document = cluster.document();
+        if (CibValues.option(document, ResourceRelease.option(document)).isPresent())
+            broken.accept("a removal stays incomplete");
         DefinitionNotes notes = notes(vm);
         for (SimulatedHost host : cluster.hosts())
             if (definitions

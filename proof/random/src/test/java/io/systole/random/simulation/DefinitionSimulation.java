@@ -2,11 +2,12 @@ package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.Drain;
+import io.systole.control.edit.TargetRole;
 import io.systole.model.NodeName;
 import io.systole.random.Documents;
+import io.systole.random.definition.StepFault;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
-import io.systole.simulated.StepFault;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -39,6 +40,7 @@ final class DefinitionSimulation {
             text.append(
                     """
                     <primitive id='vm%1$d' class='ocf' provider='heartbeat' type='VirtualDomain'>
+                      <instance_attributes id='i%1$d'><nvpair id='c%1$d' name='config' value='/etc/vms/vm%1$d.xml'/></instance_attributes>
                       <meta_attributes id='m%1$d'><nvpair id='a%1$d' name='allow-migrate' value='true'/></meta_attributes>
                       <operations>
                         <op id='o%1$d' name='monitor' interval='10s'/>
@@ -79,6 +81,8 @@ final class DefinitionSimulation {
     private void recover(String vm) {
         judged.apply(Event.Kind.BOOT_ALL);
         undrain();
+        if (TargetRole.isStopped(cluster.document(), vm))
+            judged.apply(Event.Kind.STOP_AND_REMOVE_VM, vm, anyHost());
         if (judged.judge().needsOperator(vm)) judged.apply(Event.Kind.EDIT, vm, anyHost());
         judged.apply(Event.Kind.WAIT, 45_000);
     }
@@ -107,13 +111,49 @@ final class DefinitionSimulation {
     }
 
     private void change(String vm) {
-        switch (random.nextInt(9)) {
-            case 0, 1 -> judged.apply(Event.Kind.EDIT, vm, anyHost());
+        if (!judged.judge().isConfigured(vm) && random.nextInt(3) > 0) {
+            if (random.nextBoolean()) judged.apply(Event.Kind.HAND_TO_LIBVIRT, vm);
+            judged.apply(Event.Kind.ADD_VM, vm, hostOfCommand(16));
+            return;
+        }
+        switch (random.nextInt(11)) {
+            case 0, 1 -> judged.apply(Event.Kind.EDIT, vm, hostOfCommand(18));
+            case 9 ->
+                    judged.apply(
+                            random.nextInt(4) == 0
+                                    ? Event.Kind.STOP_AND_REMOVE_VM
+                                    : Event.Kind.REMOVE_VM,
+                            vm,
+                            hostOfCommand(4));
+            case 10 -> {
+                if (random.nextBoolean())
+                    judged.apply(Event.Kind.EDIT_FROM_GUEST, vm, hostOfCommand(14));
+                else
+                    judged.apply(
+                            Event.Kind.MOVE_STATE,
+                            vm,
+                            hostOfCommand(14),
+                            "/srv/state" + cluster.transitions());
+            }
             case 2, 3, 4 -> judged.apply(Event.Kind.SNAPSHOT, vm);
             case 5, 6 -> judged.apply(Event.Kind.COMMIT, vm);
             case 7 -> judged.apply(Event.Kind.PIVOT, vm);
             default -> judged.apply(Event.Kind.CHANGE_STATE, vm);
         }
+    }
+
+    /// Chooses the host for a command with about so many steps, and in half of the cases a fault for one of them.
+    private NodeName hostOfCommand(int steps) {
+        NodeName host = anyHost();
+        if (random.nextBoolean())
+            judged.apply(
+                    Event.Kind.FAULT,
+                    host,
+                    Event.word(StepFault.Step.COMMAND),
+                    random.nextInt(steps),
+                    Event.word(one(List.of(StepFault.Effect.values()))),
+                    random.nextInt(20_000));
+        return host;
     }
 
     private void disturb(String vm, NodeName home) {

@@ -120,6 +120,18 @@ record Event(Kind kind, List<String> arguments) {
         CHANGE_STATE,
         /// `VM HOST`: `systole edit` is run there.
         EDIT,
+        /// `VM HOST`: `systole edit --from-guest`.
+        EDIT_FROM_GUEST,
+        /// `VM HOST DIRECTORY`: `systole edit --sync --state-directory`.
+        MOVE_STATE,
+        /// `VM HOST`: `systole add`.
+        ADD_VM,
+        /// `VM HOST`: `systole remove`.
+        REMOVE_VM,
+        /// `VM HOST`: `systole remove --stop`.
+        STOP_AND_REMOVE_VM,
+        /// `VM`: if it is removed and runs, it becomes a domain with autostart that Systole has never seen.
+        HAND_TO_LIBVIRT,
         /// `HOST`
         DELETE_DEFINITIONS,
         /// `HOST`

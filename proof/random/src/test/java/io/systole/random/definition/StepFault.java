@@ -1,4 +1,4 @@
-package io.systole.simulated;
+package io.systole.random.definition;
 
 import java.time.Duration;
 
@@ -21,7 +21,9 @@ public record StepFault(Step step, int skipped, Effect effect, Duration delay) {
         /// Then replaces the copy itself.
         WRITE,
         /// Saves a guest's TPM state to shared storage.
-        SAVE_STATE
+        SAVE_STATE,
+        /// Any step of a command. The other kinds strike only `systoled`.
+        COMMAND
     }
 
     public enum Effect {
@@ -35,7 +37,11 @@ public record StepFault(Step step, int skipped, Effect effect, Duration delay) {
         /// The host loses its power before the step.
         DIES_BEFORE,
         /// The host loses its power right after the step.
-        DIES_AFTER
+        DIES_AFTER,
+        /// The program is killed before the step.
+        KILLED,
+        /// Somebody else changes the configuration just before this step or the next that changes the CIB.
+        COLLIDES
     }
 
     boolean sleeps() {

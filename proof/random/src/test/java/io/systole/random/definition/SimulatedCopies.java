@@ -1,13 +1,13 @@
-package io.systole.simulated;
+package io.systole.random.definition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.definition.DomainHosts;
-import io.systole.control.definition.DomainHosts.Call;
 import io.systole.control.definition.DomainHosts.Reply;
 import io.systole.model.NodeName;
+import io.systole.simulated.SimulatedCluster;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -16,6 +16,8 @@ import java.util.Optional;
 
 /// The directory of definitions on one simulated host. It outlasts a loss of power.
 public final class SimulatedCopies {
+    static final String DIRECTORY = "/etc/vms";
+
     private final Map<String, DefinitionCopy> copies = new LinkedHashMap<>();
     private final Map<String, DefinitionCopy> backup = new LinkedHashMap<>();
     private final SimulatedCluster cluster;
@@ -48,21 +50,22 @@ public final class SimulatedCopies {
         if (copies.put(vm, copy) == null) cluster.resourceFaults().restoreDefinition(vm, host);
     }
 
-    /// Answers a call as the script `host.sh` does on a real host. A file has the name of its VM.
-    ///
-    /// @param caller runs each step, so that a fault of the calling host can interrupt the call between two steps
-    Reply answer(Call call, HostSteps caller) throws IOException {
-        String vm = call.subject();
-        return switch (call.verb()) {
-            case LOCATE -> new Reply(DomainHosts.Outcome.OK, "ext4 " + vm);
-            case READ_COPY -> caller.take(StepFault.Step.READ, () -> read(vm));
-            case WRITE -> write(vm, call.text().split("\n", 3), caller);
-            default -> throw new IllegalArgumentException(call.verb() + " is not simulated");
-        };
+    void forget(String vm) {
+        copies.remove(vm);
+        backup.remove(vm);
+        cluster.resourceFaults().removeDefinition(vm, host);
+    }
+
+    static String path(String vm) {
+        return DIRECTORY + "/" + vm + ".xml";
+    }
+
+    static String vm(String path) {
+        return path.substring(DIRECTORY.length() + 1, path.lastIndexOf('.'));
     }
 
     /// Returns the reply that [DefinitionCopy#of] parses, with 0 as the time of the file.
-    private Reply read(String vm) throws IOException {
+    Reply read(String vm) throws IOException {
         checkUp();
         return of(vm).map(it ->
                         new Reply(
@@ -81,7 +84,7 @@ public final class SimulatedCopies {
     }
 
     /// Writes the list of versions, then the definition.
-    private Reply write(String vm, String[] parts, HostSteps caller) throws IOException {
+    Reply write(String vm, String[] parts, HostSteps caller) throws IOException {
         String expectedDigest = parts[0];
         var versions = DefinitionCopy.parseVersions(parts[1]);
         String text = parts[2];
@@ -120,7 +123,7 @@ public final class SimulatedCopies {
             throw new IOException(vm + " has changed meanwhile");
     }
 
-    private void checkUp() throws IOException {
+    void checkUp() throws IOException {
         if (!cluster.host(host).isUp()) throw new IOException("no route to " + host);
     }
 }

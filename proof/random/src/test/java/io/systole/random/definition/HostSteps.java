@@ -1,5 +1,9 @@
-package io.systole.simulated;
+package io.systole.random.definition;
 
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibValues;
+import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,24 +89,33 @@ final class HostSteps {
         else killable.run();
     }
 
+    /// Runs a task that may sleep without a fault, unless the host is off.
+    void start(Runnable task) {
+        if (host.isUp()) threads.start(() -> run(task));
+    }
+
     /// Sleeps, and ends the task if its host or daemon has died.
     void sleep(Duration duration) {
         int before = generation();
         hinder(duration);
         threads.sleep(duration);
-        if (generation() != before) throw new Killed();
+        checkAlive(before);
     }
 
-    void checkAlive() {
-        if (!host.isUp()) throw new Killed();
+    /// Ends a task that has begun in this [#generation], if its host or program has died since.
+    void checkAlive(int begun) {
+        if (generation() != begun) throw new Killed();
     }
 
     /// Runs one step of a task, with the injected fault that is due for it, if any.
     <T> T take(StepFault.Step step, Action<T> action) throws IOException {
-        checkAlive();
+        if (!host.isUp()) throw new Killed();
         // A fault lets `skipped` steps of its kind pass, and strikes the next one.
         for (Armed it : armed)
-            if (it.fault.step() == step && it.seen++ >= it.fault.skipped()) {
+            if ((it.fault.step() == step || it.fault.step() == StepFault.Step.COMMAND)
+                    && it.seen++ >= it.fault.skipped()
+                    && (it.fault.effect() != StepFault.Effect.COLLIDES
+                            || step == StepFault.Step.CHANGE_CIB)) {
                 armed.remove(it);
                 return strike(it.fault, action);
             }
@@ -126,6 +139,18 @@ final class HostSteps {
                 T result = action.run();
                 sleep(fault.delay());
                 yield result;
+            }
+            case KILLED -> {
+                killTasks();
+                throw new Killed();
+            }
+            case COLLIDES -> {
+                Element basis = cluster.document();
+                cluster.change(
+                        basis,
+                        CibValues.withOption(
+                                basis, "last-lrm-refresh", basis.attribute("epoch", "")));
+                yield action.run();
             }
             case DIES_BEFORE -> throw losePower();
             case DIES_AFTER -> {

@@ -1,12 +1,15 @@
-package io.systole.simulated;
+package io.systole.random.definition;
 
 import io.systole.control.replication.CopyRepairer;
 import io.systole.control.replication.DefinitionHelper;
 import io.systole.control.replication.GuestFollower;
 import io.systole.control.report.TaskStatus;
 import io.systole.model.NodeName;
+import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Consumer;
 
 /// One simulated host in the protocol of definitions: its copies, and its `systoled` with the real [GuestFollower] and
 /// [CopyRepairer].
@@ -28,6 +31,10 @@ public final class DefinitionHost {
     private final SimulatedCopies copies;
     private final HostSteps steps;
     private final HostCib cib;
+    private final SimulatedLibvirt libvirt;
+
+    /// A fault of a command does not count for [#lastFault], so it excuses nothing.
+    private final HostSteps commandSteps;
 
     /// Identifies the running daemon. It differs from [HostSteps#generation] once that daemon has died.
     private int generation = -1;
@@ -47,6 +54,8 @@ public final class DefinitionHost {
         copies = new SimulatedCopies(cluster, name);
         steps = new HostSteps(cluster, cluster.host(name), threads);
         cib = new HostCib(cluster, steps);
+        libvirt = new SimulatedLibvirt(cluster, definitions, copies, name);
+        commandSteps = new HostSteps(cluster, cluster.host(name), threads);
     }
 
     public SimulatedCopies copies() {
@@ -54,7 +63,7 @@ public final class DefinitionHost {
     }
 
     public void inject(StepFault fault) {
-        steps.inject(fault);
+        (fault.step() == StepFault.Step.COMMAND ? commandSteps : steps).inject(fault);
     }
 
     /// Kills `systoled`, which is started again after this time.
@@ -74,10 +83,16 @@ public final class DefinitionHost {
         return steps.lastFault();
     }
 
-    /// Runs `systole edit` on this host.
-    public void edit(String vm) {
-        if (cluster.host(name).isUp())
-            steps.run(new SimulatedEdit(cluster, cib, helper(), name, vm, definitions.guest(vm)));
+    public SimulatedLibvirt libvirt() {
+        return libvirt;
+    }
+
+    public SimulatedOperator operator(Consumer<String> log) {
+        return new SimulatedOperator(
+                new CommandConnection(cluster, name, cib, commandSteps),
+                new SimulatedHelper(cluster, definitions, name, commandSteps),
+                definitions,
+                log);
     }
 
     private SimulatedHelper helper() {

@@ -1,5 +1,6 @@
-package io.systole.simulated;
+package io.systole.random.definition;
 
+import io.systole.simulated.SimulatedTime;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;

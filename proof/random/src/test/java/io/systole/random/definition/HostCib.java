@@ -1,8 +1,9 @@
-package io.systole.simulated;
+package io.systole.random.definition;
 
 import io.systole.cib.document.Element;
 import io.systole.control.CibStore;
 import io.systole.control.ClusterReply;
+import io.systole.simulated.SimulatedCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,8 +49,12 @@ final class HostCib implements CibStore {
 
     @Override
     public ClusterReply change(Element basis, Element changed) {
+        return change(basis, changed, steps);
+    }
+
+    ClusterReply change(Element basis, Element changed, HostSteps caller) {
         try {
-            return steps.take(
+            return caller.take(
                     StepFault.Step.CHANGE_CIB,
                     () -> {
                         if (!isDetached()) return cluster.change(basis, changed);

@@ -1,4 +1,4 @@
-package io.systole.simulated;
+package io.systole.random.definition;
 
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.OutdatedDisk;
@@ -14,6 +14,9 @@ import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.replication.CopyExchange;
 import io.systole.control.replication.DefinitionHelper;
 import io.systole.model.NodeName;
+import io.systole.scheduler.explain.Outcome;
+import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,12 +38,18 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
     private static final Duration REMEMBERED_FOR = Duration.ofSeconds(30);
 
     /// The last inspection of a guest: its running domain, this host's copy of its definition, and the resulting report.
-    private record Seen(Definition guest, DefinitionCopy copy, GuestReport report, Instant at) {}
+    private record Seen(
+            Definition guest,
+            DefinitionCopy copy,
+            Definition defined,
+            GuestReport report,
+            Instant at) {}
 
     private final SimulatedCluster cluster;
     private final SimulatedDefinitions definitions;
     private final NodeName host;
     private final HostSteps steps;
+    private final int generation;
     private final CopyExchange exchange;
     private final Map<String, Seen> seen = new HashMap<>();
 
@@ -53,6 +62,7 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
         this.definitions = definitions;
         this.host = host;
         this.steps = steps;
+        generation = steps.generation();
         exchange =
                 new CopyExchange(
                         host,
@@ -61,9 +71,9 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
                         this);
     }
 
-    /// Returns the VM as the helper's classes need it. In the simulation its name serves as the path of its definition.
+    /// Returns the VM as the helper's classes need it.
     private static Guest guest(String vm) {
-        return new Guest(vm, Map.of("config", vm));
+        return new Guest(vm, Map.of("config", SimulatedCopies.path(vm)));
     }
 
     @Override
@@ -96,9 +106,13 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
                 last != null && last.guest.equals(guest.live()) && last.copy.equals(copy)
                         ? last.report
                         : report(vm, copy, guest.live());
-        seen.put(vm, new Seen(guest.live(), copy, report, cluster.now()));
-        if (guest.hasUnsavedState()) steps.run(() -> saveState(vm));
-        steps.checkAlive();
+        Definition defined =
+                last != null && last.copy.equals(copy)
+                        ? last.defined
+                        : SimulatedGuest.parse(copy.text());
+        seen.put(vm, new Seen(guest.live(), copy, defined, report, cluster.now()));
+        if (guest.hasUnsavedState(defined)) steps.run(() -> saveState(vm, defined));
+        steps.checkAlive(generation);
         return report;
     }
 
@@ -113,11 +127,14 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
     }
 
     /// Saves the state if the guest still runs here. The 0 is there only because a step must have a result.
-    private void saveState(String vm) {
+    private void saveState(String vm, Definition defined) {
         try {
             steps.take(
                     StepFault.Step.SAVE_STATE,
-                    () -> cluster.running().runs(vm, host) ? definitions.guest(vm).saveState() : 0);
+                    () ->
+                            cluster.running().runs(vm, host)
+                                    ? definitions.guest(vm).saveState(defined)
+                                    : 0);
         } catch (IOException unsaved) {
             // The next inspection tries again.
         }
@@ -175,7 +192,7 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
             List<NodeName> hosts, Duration timeout, Predicate<NodeName> action) {
         var results = new LinkedHashMap<NodeName, Boolean>();
         for (NodeName it : hosts) steps.run(() -> results.put(it, action.test(it)));
-        steps.checkAlive();
+        steps.checkAlive(generation);
         // An action that has no result yet is sleeping in an injected delay.
         if (results.size() < hosts.size()) steps.sleep(timeout);
         return hosts.stream().filter(it -> results.getOrDefault(it, false)).toList();
@@ -191,7 +208,7 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
         var replies = new ArrayList<Reply>();
         for (Call call : calls)
             try {
-                replies.add(definitions.host(target).copies().answer(call, steps));
+                replies.add(definitions.host(target).libvirt().answer(call, steps));
             } catch (IOException failure) {
                 replies.add(new Reply(Outcome.FAILED, String.valueOf(failure.getMessage())));
             }

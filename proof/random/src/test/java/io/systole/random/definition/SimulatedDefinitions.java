@@ -1,10 +1,14 @@
-package io.systole.simulated;
+package io.systole.random.definition;
 
 import io.systole.cib.document.Element;
 import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.replication.DefinitionHelper;
 import io.systole.model.NodeName;
+import io.systole.simulated.ActualResources;
+import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
+import io.systole.simulated.SimulatedTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -30,7 +34,10 @@ public final class SimulatedDefinitions implements ActualResources.Listener {
 
     private UnaryOperator<DefinitionHelper> alteration = it -> it;
 
-    SimulatedDefinitions(SimulatedCluster cluster, SimulatedTime time) {
+    /// Call this before any VM has started.
+    public SimulatedDefinitions(SimulatedCluster cluster) {
+        SimulatedTime time = cluster.time();
+        cluster.running().listen(this);
         this.cluster = cluster;
         var threads = new SimulatedThreads(time);
         for (SimulatedHost it : cluster.hosts()) {
@@ -42,10 +49,7 @@ public final class SimulatedDefinitions implements ActualResources.Listener {
         for (String vm : cluster.resources().vms()) {
             var guest = new SimulatedGuest(vm);
             guests.put(vm, guest);
-            var first =
-                    DefinitionCopy.next(
-                            guest.definition(/* definedCpus= */ 1, guest.image()),
-                            /* known= */ Stream.empty());
+            var first = DefinitionCopy.next(guest.definition(), /* known= */ Stream.empty());
             hosts.values().forEach(it -> it.copies().put(vm, first));
             Element document = cluster.document();
             cluster.change(
@@ -54,6 +58,13 @@ public final class SimulatedDefinitions implements ActualResources.Listener {
                             .withVersion(first.version().orElseThrow(), /* lacking= */ List.of())
                             .in(document, vm));
         }
+    }
+
+    /// Turns the running guest of a removed VM into one that Systole has never seen: only its host's libvirt defines it.
+    public void handToLibvirt(String vm, NodeName host) {
+        hosts.values().forEach(it -> it.copies().forget(vm));
+        guest(vm).forgetSavedState();
+        host(host).libvirt().define(vm);
     }
 
     public SimulatedGuest guest(String vm) {
@@ -93,6 +104,6 @@ public final class SimulatedDefinitions implements ActualResources.Listener {
     /// libvirt's hook saves the state.
     @Override
     public void released(String resource) {
-        if (guests.containsKey(resource)) guest(resource).saveState();
+        if (guests.containsKey(resource)) guest(resource).release();
     }
 }

@@ -1,13 +1,18 @@
-package io.systole.simulated;
+package io.systole.random.definition;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DomainComparison;
+import io.systole.control.definition.StateCopy;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// The disk and the state of one simulated guest: a chain of images, and a TPM with its copy on shared storage. The guest numbers
@@ -45,8 +50,11 @@ public final class SimulatedGuest {
     /// The change that the TPM state on the host reflects.
     private long state;
 
-    /// The change that the copy on shared storage reflects.
-    private long savedState;
+    /// By state directory, the change that the copy there reflects.
+    private final Map<String, Long> savedStates = new HashMap<>(Map.of("/srv/state", 0L));
+
+    /// The state directory in the metadata of the running domain.
+    private Optional<String> stateDirectory = Optional.of("/srv/state");
 
     /// Caches the result of [#live()].
     private @Nullable Definition live;
@@ -106,18 +114,48 @@ public final class SimulatedGuest {
         live = null;
     }
 
-    boolean hasUnsavedState() {
-        return state != savedState;
+    private static Optional<String> stateDirectory(Definition definition) {
+        return definition.stateCopy().map(StateCopy::directory);
     }
 
-    long saveState() {
-        savedState = state;
+    /// Whether `systoled` has something to save for this definition. It creates no directory.
+    boolean hasUnsavedState(Definition definition) {
+        return stateDirectory(definition)
+                .map(savedStates::get)
+                .filter(it -> it != state || !stateDirectory.equals(stateDirectory(definition)))
+                .isPresent();
+    }
+
+    /// Saves the state where the definition says, and notes that place in the running domain.
+    long saveState(Definition definition) {
+        stateDirectory = stateDirectory(definition);
+        live = null;
+        release();
         return state;
+    }
+
+    /// Saves the state as libvirt's hook does.
+    void release() {
+        stateDirectory.ifPresent(it -> savedStates.put(it, state));
+    }
+
+    /// Saves the state of a stopped guest, unless it has a copy there.
+    void saveFirstState(Definition definition) {
+        if (stateDirectory(definition).map(savedStates::get).isEmpty()) saveState(definition);
+    }
+
+    void forgetSavedState() {
+        savedStates.clear();
+        stateDirectory = Optional.empty();
+        live = null;
     }
 
     /// Boots from the image that the definition names, with the saved TPM state, and records what the guest finds.
     void boot(NodeName host, Definition definition, Instant readAt) {
         String named = image(definition);
+        stateDirectory = stateDirectory(definition);
+        // Without a copy, the TPM is blank.
+        long savedState = stateDirectory.map(savedStates::get).orElse(-1L);
         long lastWrite = lastWriteByImage.getOrDefault(named, 0L);
         boots.add(
                 new Boot(
@@ -127,7 +165,7 @@ public final class SimulatedGuest {
                         lastWrite,
                         lastWrite < writes,
                         savedState,
-                        hasUnsavedState()));
+                        savedState != state));
         state = savedState;
         cpus = definition.cpus();
         writeTo(named);
@@ -139,7 +177,7 @@ public final class SimulatedGuest {
 
     /// Returns the XML of the running domain, which lists the backing chain.
     Definition live() {
-        if (live == null) live = parse(xml(cpus, image, chain(image)));
+        if (live == null) live = parse(xml(chain(image)));
         return live;
     }
 
@@ -151,22 +189,33 @@ public final class SimulatedGuest {
                         .formatted(below, chain(below));
     }
 
-    String definition(int definedCpus, String definedImage) {
-        return xml(definedCpus, definedImage, "");
+    /// Returns a definition with the latest image and state.
+    String definition() {
+        return xml("");
     }
 
-    private String xml(int count, String top, String chain) {
+    private String xml(String chain) {
+        String uuid = UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString();
+        String metadata =
+                stateDirectory
+                        .map(it ->
+                                "<systole:state xmlns:systole='%s' directory='%s' nvram='no' uuid='%s'/>"
+                                        .formatted(StateCopy.NAMESPACE, it, uuid))
+                        .orElse("");
         return """
         <domain type='kvm'>
           <name>%s</name>
+          <uuid>%s</uuid>
+          <metadata>%s</metadata>
           <memory unit='GiB'>1</memory>
           <vcpu>%d</vcpu>
           <devices>
             <disk type='file'><driver name='qemu' type='qcow2'/><source file='%s'/>%s<target dev='vda'/></disk>
+            <tpm model='tpm-crb'><backend type='emulator' version='2.0' persistent_state='yes'/></tpm>
           </devices>
         </domain>
         """
-                .formatted(name, count, top, chain);
+                .formatted(name, uuid, metadata, cpus, image, chain);
     }
 
     static Definition parse(String text) {
