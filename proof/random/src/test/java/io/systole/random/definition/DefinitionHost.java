@@ -83,7 +83,10 @@ public final class DefinitionHost {
         return steps.lastFault();
     }
 
-    public SimulatedLibvirt libvirt() {
+    /// Whether a fault still waits for a step of a command.
+public boolean hasUnusedCommandFault() { return commandSteps.isArmed(); }
+
+public SimulatedLibvirt libvirt() {
         return libvirt;
     }
 

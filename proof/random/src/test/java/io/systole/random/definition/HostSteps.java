@@ -54,7 +54,9 @@ final class HostSteps {
         armed.add(new Armed(fault, cluster.now().plus(EXPIRY)));
     }
 
-    /// Returns when the last fault has ended, or will end.
+    boolean isArmed() { return !armed.isEmpty(); }
+
+/// Returns when the last fault has ended, or will end.
     Instant lastFault() {
         return lastFault;
     }

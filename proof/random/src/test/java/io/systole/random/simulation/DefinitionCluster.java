@@ -57,7 +57,9 @@ final class DefinitionCluster {
         return cluster;
     }
 
-    DefinitionJudge judge() {
+    SimulatedDefinitions definitions() { return definitions; }
+
+DefinitionJudge judge() {
         return judge;
     }
 

@@ -29,7 +29,7 @@ final class DefinitionSimulation {
         judged.apply(Event.Kind.REPORT_FACTS, 1000);
     }
 
-    private static Element configuration(int hosts, int vms) {
+    static Element configuration(int hosts, int vms) {
         var text =
                 new StringBuilder(
                         "<cib validate-with='pacemaker-3.9' crm_feature_set='3.19.0'><configuration><crm_config/><nodes>");
