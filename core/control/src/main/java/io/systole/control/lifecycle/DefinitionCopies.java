@@ -5,6 +5,7 @@ import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.definition.DomainHosts.Call;
 import io.systole.control.definition.DomainHosts.Reply;
 import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.edit.DefinitionNotes;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
@@ -27,7 +28,15 @@ final class DefinitionCopies {
     ///
     /// @param lacking the hosts that don't receive this version
     /// @param isWritten whether any host needs a write, even if only to record the version number
-    record Planned(DefinitionVersion version, List<NodeName> lacking, boolean isWritten) {}
+    record Planned(DefinitionVersion version, List<NodeName> lacking, boolean isWritten) {
+        /// Returns the notes with this version. If they have it already, a host that has fetched it is not listed as outdated again.
+        DefinitionNotes recordedIn(DefinitionNotes notes) {
+            var outdated = new ArrayList<>(lacking);
+            if (notes.version().equals(Optional.of(version)))
+                outdated.retainAll(notes.outdatedHosts());
+            return notes.withVersion(version, List.copyOf(outdated));
+        }
+    }
 
     private final TargetHosts hosts;
     private final Map<String, FileHosts> fileHosts;

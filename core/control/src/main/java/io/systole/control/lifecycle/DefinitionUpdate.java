@@ -8,7 +8,6 @@ import io.systole.control.definition.DomainComparison;
 import io.systole.control.definition.DomainHosts.Verb;
 import io.systole.control.definition.StateCopy;
 import io.systole.control.edit.DefinitionNotes;
-import io.systole.control.replication.WrittenEdit;
 import io.systole.control.vm.VmResources;
 import io.systole.model.NameList;
 import java.util.ArrayList;
@@ -28,7 +27,6 @@ import java.util.stream.Stream;
 final class DefinitionUpdate {
     private static final String REPEAT =
             "The copies may differ now. Repeat the command to continue.";
-    
 
     /// The planned update of one VM.
     ///
@@ -102,9 +100,8 @@ final class DefinitionUpdate {
                                                 ? "starts without its latest data"
                                                 : "is still not started",
                                         disk.describe()));
-        UnaryOperator<DefinitionNotes> change =
-                new WrittenEdit(definition, planned.version(), planned.lacking(), acceptsOutdated)
-                        ::appliedTo;
+        var settle = settlingDisks(vm, definition, acceptsOutdated);
+        UnaryOperator<DefinitionNotes> change = it -> planned.recordedIn(settle.apply(it));
         noteChanges.put(vm.id(), change);
         boolean isDefinedInLibvirt = takeover.isDefinedElsewhere(vm.id());
         boolean isChanged =
@@ -134,9 +131,7 @@ final class DefinitionUpdate {
         remarks.add(
                 "Warning: the definition of %s does not follow its disks, because %s."
                         .formatted(vm.id(), whyUnmanageable));
-        noteChanges.put(
-                vm.id(),
-                it -> it.withOutdatedDisks(WrittenEdit.stillOutdated(it, wanted, acceptsOutdated)));
+        noteChanges.put(vm.id(), settlingDisks(vm, wanted, acceptsOutdated));
         return new Result(
                 wanted,
                 /* storage= */ List.of(),
@@ -147,6 +142,19 @@ final class DefinitionUpdate {
                                         origin)
                                 .isWritten()
                         || !vm.notes().outdatedDisks().isEmpty());
+    }
+
+    /// Returns the change that drops the outdated disks which the definition corrects, or the operator accepts. A disk that is noted
+    /// after the plan stays: the operator has not seen it, and it may be about a later version.
+    private static UnaryOperator<DefinitionNotes> settlingDisks(
+            ConfiguredVm vm, Definition definition, boolean acceptsOutdated) {
+        var settled = new ArrayList<>(vm.notes().outdatedDisks());
+        if (!acceptsOutdated) settled.removeIf(it -> DomainComparison.isOutdated(definition, it));
+        return notes ->
+                notes.withOutdatedDisks(
+                        notes.outdatedDisks().stream()
+                                .filter(it -> !settled.contains(it))
+                                .toList());
     }
 
     List<String> remarks() {
@@ -166,7 +174,10 @@ final class DefinitionUpdate {
         takeover.saveState(REPEAT);
         copies.write(REPEAT);
         Optional<String> refusal = hosts.cluster.cluster().update(this::recordInCib).refusal();
-if (refusal.isPresent()) throw new VmFailure(VmFailure.Kind.FAILED, "The cluster refused the new version: %s\n%s".formatted(refusal.get(), REPEAT));
+        if (refusal.isPresent())
+            throw new VmFailure(
+                    VmFailure.Kind.FAILED,
+                    "The cluster refused the new version: %s\n%s".formatted(refusal.get(), REPEAT));
         takeover.finish(REPEAT);
     }
 
@@ -180,6 +191,8 @@ if (refusal.isPresent()) throw new VmFailure(VmFailure.Kind.FAILED, "The cluster
             DefinitionNotes wanted = it.getValue().apply(present);
             if (!wanted.equals(present)) changed = wanted.in(changed, it.getKey());
         }
-        return changed == basis ? ClusterReply.accepted() : hosts.cluster.changeAtOnce(basis, changed);
+        return changed == basis
+                ? ClusterReply.accepted()
+                : hosts.cluster.changeAtOnce(basis, changed);
     }
 }

@@ -1,12 +1,13 @@
 package io.systole.control.lifecycle;
 
-import io.systole.control.ClusterReply;
 import io.systole.cib.document.Element;
+import io.systole.control.ClusterReply;
 import io.systole.control.edit.ResourceRelease;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.execution.ProgressWatcher;
 import io.systole.control.request.Progress;
 import io.systole.control.request.RemoveVm;
+import io.systole.control.view.ClusterView;
 import java.time.Instant;
 
 /// The steps of `systole remove` that follow its request: the resource leaves the configuration, and then its history is
@@ -17,14 +18,20 @@ public record VmRemoval(OperatedCluster cluster, RemoveVm request) {
         var eraser = new HistoryEraser(cluster, request.remedy());
         // With --stop, the request has only told the cluster to stop the VM.
         eraser.update(basis -> {
-if (request.objection(basis).isPresent()) return ClusterReply.accepted();
-            Progress progress = watcher.until(request::progress, deadline);
+            if (request.objection(basis).isPresent()) return ClusterReply.accepted();
+            Progress progress = watcher.until(this::stopProgress, deadline);
             if (progress instanceof Progress.Blocked(var sentence))
                 throw new VmFailure(VmFailure.Kind.BLOCKED, sentence + "\n" + request.remedy());
             if (progress instanceof Progress.UnderWay)
                 throw new VmFailure(VmFailure.Kind.TIMEOUT, "Timed out. " + request.remedy());
             Element document = cluster.document();
-            return cluster.change(document, ResourceRelease.begin(document, request.vm())); });
+            return cluster.change(document, ResourceRelease.begin(document, request.vm()));
+        });
         eraser.endRelease();
+    }
+
+    /// After a clean-up the VM seems to be stopped, until the hosts have probed it again.
+    private Progress stopProgress(ClusterView view) {
+        return view.isSettled(request.vm()) ? request.progress(view) : new Progress.UnderWay("");
     }
 }

@@ -84,9 +84,11 @@ public final class DefinitionHost {
     }
 
     /// Whether a fault still waits for a step of a command.
-public boolean hasUnusedCommandFault() { return commandSteps.isArmed(); }
+    public boolean hasUnusedCommandFault() {
+        return commandSteps.isArmed();
+    }
 
-public SimulatedLibvirt libvirt() {
+    public SimulatedLibvirt libvirt() {
         return libvirt;
     }
 

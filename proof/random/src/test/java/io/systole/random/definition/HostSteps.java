@@ -54,9 +54,11 @@ final class HostSteps {
         armed.add(new Armed(fault, cluster.now().plus(EXPIRY)));
     }
 
-    boolean isArmed() { return !armed.isEmpty(); }
+    boolean isArmed() {
+        return !armed.isEmpty();
+    }
 
-/// Returns when the last fault has ended, or will end.
+    /// Returns when the last fault has ended, or will end.
     Instant lastFault() {
         return lastFault;
     }

@@ -57,9 +57,11 @@ final class DefinitionCluster {
         return cluster;
     }
 
-    SimulatedDefinitions definitions() { return definitions; }
+    SimulatedDefinitions definitions() {
+        return definitions;
+    }
 
-DefinitionJudge judge() {
+    DefinitionJudge judge() {
         return judge;
     }
 
