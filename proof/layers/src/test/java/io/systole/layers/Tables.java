@@ -138,6 +138,7 @@ final class Tables {
                             request    | quorum definition edit report view workflow migration why vm
                             plan       | edit view workflow request
                             execution  | quorum edit report view workflow . history status request plan
+                            lifecycle  | definition edit report view . migration history vm request execution
                             comparison |
                             review     | edit view trace history
                             diagnosis  | quorum definition edit report view workflow . text migration load status
@@ -226,7 +227,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . transfer migrationhistory hostfact service observe verification explain outage storage
                     simulator  | . remedy audit
-                    control    | . secret quorum definition edit report view workflow access text xen migration facts trace history replication load status why vm request plan execution comparison review diagnosis balance preview output
+                    control    | . secret quorum definition edit report view workflow access text xen migration facts trace history replication load status why vm request plan execution lifecycle comparison review diagnosis balance preview output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch live journal
                     host       | files protocol ssh helper facts definition precheck load migration

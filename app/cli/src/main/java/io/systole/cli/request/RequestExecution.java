@@ -8,6 +8,7 @@ import io.systole.control.execution.OperatedCluster;
 import io.systole.control.execution.OperatedCluster.Event;
 import io.systole.control.execution.RequestSubmission;
 import io.systole.control.execution.RequestSubmission.Checked;
+import io.systole.control.lifecycle.VmProcedure;
 import io.systole.control.output.ProgressText;
 import io.systole.control.output.ProgressWatcher;
 import io.systole.control.plan.WhatIf;

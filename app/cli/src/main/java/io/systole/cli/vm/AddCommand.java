@@ -45,7 +45,7 @@ final class AddCommand extends VmCommand {
             options.named("--force")
                     .flag(
                             "Accept a disk that seems to be local or missing, and TPM state or UEFI variables that can't be kept safe.");
-    private final Value<Path> stateDirectory = LibvirtTakeover.option(options);
+    private final Value<Path> stateDirectory = stateDirectoryOption();
     private final ChangeOptions change = new ChangeOptions(options);
 
     AddCommand(ClusterAccess access) {

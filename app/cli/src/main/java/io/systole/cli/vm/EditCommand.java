@@ -44,7 +44,7 @@ final class EditCommand extends VmCommand {
             options.named("--force")
                     .flag(
                             "Accept a disk that seems to be local, missing or outdated, a copy of the definition that is older than the current version, and another firmware for the saved UEFI variables.");
-    private final Value<Path> stateDirectory = LibvirtTakeover.option(options);
+    private final Value<Path> stateDirectory = stateDirectoryOption();
     private final Flag resetTpm =
             options.named("--reset-tpm")
                     .flag(

@@ -52,7 +52,7 @@ final class RemoveCommand extends VmCommand {
         var removal = new VmRemoval(cluster, request);
         VmProcedure.Step completion =
                 () -> {
-                    removal.complete(execution.watcher(), change.deadline(cluster.now()));
+                    removal.complete(execution.watcher()::until, change.deadline(cluster.now()));
                     // With --no-wait nothing follows the progress, so report the end here.
                     if (change.noWait.isGiven()
                             && request.progress(cluster.view())

@@ -10,12 +10,10 @@ import io.systole.control.definition.DomainHosts.Verb;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.NameLookup;
 import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.migration.PrecheckPolicy;
 import io.systole.model.GuestKind;
 import io.systole.model.GuestTool;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
-import io.systole.model.SpellingSuggestion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -224,7 +222,6 @@ final class DomainInventory {
                         .distinct()
                         .filter(it -> owner(it).isEmpty())
                         .toList();
-        String guess = new SpellingSuggestion(unmanaged).advice(domain);
         String otherwise =
                 unmanaged.isEmpty()
                         ? "--file takes a definition."
@@ -235,6 +232,6 @@ final class DomainInventory {
                         .formatted(
                                 domain,
                                 NameList.or(hosts.answering()),
-                                guess.isEmpty() ? otherwise : guess));
+                                NameLookup.guess(domain, unmanaged, otherwise)));
     }
 }

@@ -4,17 +4,23 @@ import io.systole.cib.document.Element;
 import io.systole.control.ClusterReply;
 import io.systole.control.edit.ResourceRelease;
 import io.systole.control.execution.OperatedCluster;
-import io.systole.control.execution.ProgressWatcher;
 import io.systole.control.request.Progress;
 import io.systole.control.request.RemoveVm;
 import io.systole.control.view.ClusterView;
 import java.time.Instant;
+import java.util.function.Function;
 
 /// The steps of `systole remove` that follow its request: the resource leaves the configuration, and then its history is
 /// erased. [ResourceRelease] explains why.
 public record VmRemoval(OperatedCluster cluster, RemoveVm request) {
+    public interface Watcher {
+        /// Waits until the goal is no longer under way, or the deadline has passed.
+        Progress until(Function<ClusterView, Progress> goal, Instant deadline)
+                throws InterruptedException;
+    }
+
     /// @param deadline for the stop of the VM
-    public void complete(ProgressWatcher watcher, Instant deadline) throws InterruptedException {
+    public void complete(Watcher watcher, Instant deadline) throws InterruptedException {
         var eraser = new HistoryEraser(cluster, request.remedy());
         // With --stop, the request has only told the cluster to stop the VM.
         eraser.update(basis -> {

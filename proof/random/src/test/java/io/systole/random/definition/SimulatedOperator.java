@@ -6,7 +6,6 @@ import io.systole.control.definition.DomainHosts;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.execution.OperatedCluster;
-import io.systole.control.execution.ProgressWatcher;
 import io.systole.control.execution.RequestSubmission;
 import io.systole.control.execution.RequestSubmission.Checked;
 import io.systole.control.lifecycle.StateOptions;
@@ -16,6 +15,7 @@ import io.systole.control.lifecycle.VmFailure;
 import io.systole.control.lifecycle.VmImporter;
 import io.systole.control.lifecycle.VmProcedure;
 import io.systole.control.lifecycle.VmRemoval;
+import io.systole.control.output.ProgressWatcher;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Progress;
 import io.systole.control.request.RemoveVm;
@@ -139,7 +139,7 @@ public record SimulatedOperator(
                         () -> {},
                         () ->
                                 new VmRemoval(cluster, request)
-                                        .complete(watcher(cluster), deadline())));
+                                        .complete(watcher(cluster)::until, deadline())));
     }
 
     private void run(Function<OperatedCluster, VmProcedure> command) {
@@ -170,7 +170,7 @@ public record SimulatedOperator(
                     RequestSubmission.submit(
                             cluster, request, Optional.empty(), new Consent(procedure));
             if (rejection.isPresent())
-                throw new VmFailure(VmFailure.Kind.BLOCKED, rejection.get().sentence());
+                throw new VmFailure(VmFailure.Kind.BLOCKED, rejection.get().toString());
         }
         procedure.afterChange().run();
     }
