@@ -84,7 +84,8 @@ export let Resource;
  *   remedy: (string|undefined),
  *   command: (string|undefined),
  *   mayLose: !Array<string>,
- *   unknown: (!Array<string>|undefined)
+ *   unknown: (!Array<string>|undefined),
+ *   accepted: (!Array<string>|undefined)
  * }}
  */
 export let Protection;
@@ -120,7 +121,7 @@ export let HostLoad;
 /** @typedef {{host: string, vms: !Array<{resource: string, demand: {cores: number}}>}} */
 export let LoadReport;
 
-/** @typedef {{severity: string, what: string, why: string, command: (string|undefined)}} */
+/** @typedef {{severity: string, what: string, why: string, command: (string|undefined), accepted: (string|undefined), accept: (string|undefined)}} */
 export let Finding;
 
 /** @typedef {{number: string, at: string, by: (string|undefined), edits: !Array<string>}} */

@@ -18,14 +18,15 @@ export let Statement;
  * @return {!Statement}
  */
 export function statement(cluster) {
-    const {level, urgency, reason, remedy, mayLose, unknown = []} = cluster.protection;
+    const {level, urgency, reason, remedy, mayLose, unknown = [], accepted = []} = cluster.protection;
     const facts = remedy && level !== 'in-maintenance' ? [remedy] : [];
     if (urgency === 'emergency') return {tone: 'emergency', parts: [['Emergency.', 'strong'], [sentence(reason)]], facts};
     if (urgency === 'requested') return {tone: 'kept', parts: [['Stopped on request.', 'strong'], [sentence(reason)]], facts: []};
     switch (level) {
         case 'protected':
+            if (accepted.length) facts.push(`Apart from what is accepted: ${list(accepted)}.`);
             if (unknown.length)
-                return {tone: 'safe', parts: [['Protected, as far as is known.', 'strong']], facts: unknown.map((it) => `Not known: ${it}.`)};
+                return {tone: 'safe', parts: [['Protected, as far as is known.', 'strong']], facts: [...unknown.map((it) => `Not known: ${it}.`), ...facts]};
             return {tone: 'safe', parts: [['Protected.', 'strong'], ...reserve(cluster, mayLose, reason)], facts};
         case 'in-maintenance':
             return {tone: 'kept', parts: [['In maintenance.', 'strong'], ...maintained(cluster)], facts};

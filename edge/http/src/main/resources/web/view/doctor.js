@@ -16,7 +16,7 @@ export function doctor() {
     const {value, problem} = ask('doctor', undefined, PACE);
     const findings = /** @type {?Array<!api.Finding>} */ (value?.findings ?? null);
     return html`<header class="head"><h1>${findings ? count(findings) : problem ? 'Not examined' : 'Examining the cluster'}</h1>
-            <p>${page.session ? `This is Systole ${page.session.version}. ` : ''}On a host, the command also checks which schedulers are in use.</p>${command(commandLine('doctor'))}</header>
+            <p>${page.session ? `This is Systole ${page.session.version}.` : ''}</p>${command(commandLine('doctor'))}</header>
         ${problem ? html`<p class="warn">${problem.detail}</p>` : nothing}
         <ol class="findings">${(findings ?? []).map(finding)}</ol>`;
 }
@@ -26,16 +26,20 @@ export function doctor() {
  * @return {string}
  */
 function count(findings) {
-    const hints = findings.filter((it) => it.severity === 'advice').length;
-    const problems = findings.length - hints;
-    return `${problems ? many(problems, 'problem') : 'No problems'} found${hints ? `, and ${many(hints, 'suggestion')}` : ''}`;
+    const accepted = findings.filter((it) => it.accepted).length;
+    const problems = findings.filter((it) => it.severity !== 'advice').length;
+    const hints = findings.length - problems - accepted;
+    return `${problems ? many(problems, 'problem') : 'No problems'} found${hints ? `, and ${many(hints, 'suggestion')}` : ''}${
+        accepted ? `. ${many(accepted, 'risk')} accepted` : ''}`;
 }
 
 /**
  * @param {!api.Finding} found
  * @return {!Object}
  */
-function finding({severity, what, why, command: fix}) {
-    return html`<li class=${severity}><span class="label">${LABELS[severity]}</span>
-        <div><h2>${what}</h2><p>${prose(why)}</p>${fix ? html`<div class="actions">${suggestion(fix)}</div>` : nothing}</div></li>`;
+function finding({severity, what, why, command: fix, accepted, accept}) {
+    return html`<li class=${severity}><span class="label">${accepted ? 'Accepted' : LABELS[severity]}</span>
+        <div><h2>${what}</h2><p>${prose(why)}</p>${fix ? html`<div class="actions">${suggestion(fix)}</div>` : nothing}
+            ${accepted ? html`<p>Accepted because: ${accepted}</p>` : nothing}
+            ${accept && severity !== 'advice' ? html`<p>If intended: <code>${accept} --reason TEXT</code></p>` : nothing}</div></li>`;
 }

@@ -5,16 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.diagnosis.ClusterDiagnosis;
-import io.systole.control.diagnosis.DiagnosisContext;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.LocationRule;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.ClusterEventFinder;
 import io.systole.control.quorum.QuorumLoss;
-import io.systole.control.report.Reported;
-import io.systole.control.status.ClusterStatus;
-import io.systole.control.status.MemoryShortage;
+import io.systole.control.risk.Assessment;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.Policy;
@@ -104,22 +101,14 @@ class SameReadingTest {
 
     @Test
     void anExpiredPlacementStrategyDoesNotCount() {
-        assertFalse(MemoryShortage.isPrevented(withExpired("placement-strategy", "balanced")));
+        assertFalse(withExpired("placement-strategy", "balanced").observe().countsCapacity());
     }
 
     @Test
     void doctorDoesNotWarnOfAnExpiredMaintenanceMode() {
         var snapshot = withExpired("maintenance-mode", "true");
 
-        var findings =
-                ClusterDiagnosis.of(
-                        new DiagnosisContext(
-                                snapshot,
-                                status(snapshot),
-                                List.of(),
-                                Optional.empty(),
-                                new Reported.Known<>(List.of()),
-                                Optional.empty()));
+        var findings = Assessment.of(ClusterView.of(snapshot)).findings();
 
         assertTrue(
                 findings.stream().noneMatch(it -> it.what().contains("maintenance mode")),

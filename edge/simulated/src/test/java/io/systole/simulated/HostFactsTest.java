@@ -23,7 +23,7 @@ import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
 import io.systole.control.request.RequestRefusal;
 import io.systole.control.request.UndrainHosts;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;

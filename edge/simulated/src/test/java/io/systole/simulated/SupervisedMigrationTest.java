@@ -18,7 +18,7 @@ import io.systole.control.history.JournalEntry;
 import io.systole.control.history.PastResourceChange;
 import io.systole.control.request.CancelMigration;
 import io.systole.control.request.ChangePlan;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;

@@ -125,7 +125,6 @@ final class Tables {
                             .          | quorum definition edit report view workflow
                             access     | edit
                             why        | report view
-                            text       | quorum edit report view workflow why
                             xen        | edit report view
                             migration  | edit report view
                             facts      | definition edit report view migration
@@ -133,18 +132,19 @@ final class Tables {
                             history    | secret edit report view workflow facts trace
                             replication | definition edit report . migration facts history
                             load       | edit report view
-                            status     | quorum edit report view workflow . text migration load
+                            status     | quorum edit report view workflow .
+                            risk       | quorum definition edit report view workflow . migration load status
                             vm         | definition edit report view migration
-                            request    | quorum definition edit report view workflow migration why vm
+                            request    | quorum definition edit report view workflow migration why vm risk
                             plan       | edit view workflow request
-                            execution  | quorum edit report view workflow . history status request plan
+                            execution  | quorum edit report view workflow . history risk request plan
                             lifecycle  | definition edit report view . migration history vm request execution
                             comparison |
                             review     | edit view trace history
-                            diagnosis  | quorum definition edit report view workflow . text migration load status
-                            balance    | edit report view workflow load status request
-                            preview    | quorum edit report view workflow text migration status request plan balance
-                            output     | quorum edit report view workflow . text history load status why request execution
+                            balance    | edit report view workflow load risk request
+                            text       | quorum edit report view workflow why status
+                            preview    | quorum edit report view workflow text migration status risk request plan balance
+                            output     | quorum edit report view workflow . text history load status risk why request execution
                             """),
                     Table.of(
                             "pacemaker",
@@ -227,7 +227,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . transfer migrationhistory hostfact service observe verification explain outage storage
                     simulator  | . remedy audit
-                    control    | . secret quorum definition edit report view workflow access text xen migration facts trace history replication load status why vm request plan execution lifecycle comparison review diagnosis balance preview output
+                    control    | . secret quorum definition edit report view workflow access text xen migration facts trace history replication load status why vm request plan execution lifecycle comparison review risk balance preview output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch live journal
                     host       | files protocol ssh helper facts definition precheck load migration

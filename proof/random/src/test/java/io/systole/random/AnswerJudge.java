@@ -1,13 +1,10 @@
 package io.systole.random;
 
 import io.systole.cib.Cib;
-import io.systole.control.diagnosis.ClusterDiagnosis;
-import io.systole.control.diagnosis.DiagnosisContext;
-import io.systole.control.diagnosis.Finding;
-import io.systole.control.report.Reported;
-import io.systole.control.status.ClusterStatus;
-import io.systole.control.status.HostFencing;
-import io.systole.control.status.Protection;
+import io.systole.control.risk.Assessment;
+import io.systole.control.risk.ClusterStatus;
+import io.systole.control.risk.Finding;
+import io.systole.control.risk.Protection;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.LenientParser;
@@ -121,7 +118,8 @@ final class AnswerJudge {
     /// `audit`, `doctor` and `status`.
     private void judgeReports(String name, Schedule schedule, AdviceJudge conditions) {
         var input = schedule.input();
-        var audit = Audit.of(input.cib(), input.policy(), input.now(), Audit.Workers.ONE_BY_ONE);
+        var cluster = Snapshot.ofSaved(input.cib(), input.now(), input.policy());
+        var audit = Assessment.audit(cluster, Audit.Workers.ONE_BY_ONE).audit();
         for (AuditFinding finding : audit.findings())
             for (Fix fix : finding.remedy().map(AuditFinding.Tried::fix).stream().toList())
                 judge(
@@ -130,7 +128,6 @@ final class AnswerJudge {
                         fix.command(),
                         fix.text(),
                         it -> avoids(it, finding, fix.goal()));
-        var cluster = Snapshot.ofSaved(input.cib(), input.now(), input.policy());
         var live = new AdviceJudge(cluster.schedule());
         var status = ClusterStatus.of(cluster, ClusterView.of(cluster), Map.of());
         Protection protection = status.protection();
@@ -140,25 +137,8 @@ final class AnswerJudge {
                 protection.command().orElse(""),
                 protection.sentence(),
                 _ -> false);
-        var fencing =
-                HostFencing.of(
-                        cluster, cluster.observe().primitives(), cluster.reports().fenceHistory());
         // The fixes of its audit have just been judged.
-        var examined =
-                new DiagnosisContext(
-                        cluster,
-                        status,
-                        fencing,
-                        Optional.of(
-                                new Audit(
-                                        audit.policy(),
-                                        audit.trials(),
-                                        List.of(),
-                                        audit.absent(),
-                                        audit.down())),
-                        new Reported.Known<>(List.of()),
-                        Optional.empty());
-        for (Finding finding : ClusterDiagnosis.of(examined))
+        for (Finding finding : Assessment.of(ClusterView.of(cluster)).findings())
             judge(
                     name + ": doctor",
                     live,

@@ -1,7 +1,6 @@
 package io.systole.cli.access;
 
 import io.systole.cib.document.Element;
-import io.systole.control.diagnosis.InstalledScheduler;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
@@ -27,11 +26,6 @@ public interface ClusterAccess {
     /// Returns the CIB, or at least its configuration section. This can be faster than [#connect].
     default Element configured() {
         return connect().document();
-    }
-
-    /// Returns the scheduler of each online host. The list is empty unless the command runs on a host of the cluster.
-    default Reported<List<InstalledScheduler>> schedulers() {
-        return new Reported.Known<>(List.of());
     }
 
     /// Returns whether the DC's controller answers and is idle; true if it can't be queried from here.

@@ -3,7 +3,6 @@ package io.systole.cli.access;
 import io.systole.cib.document.Element;
 import io.systole.cli.command.Failure;
 import io.systole.cli.scheduler.SchedulerCommand;
-import io.systole.control.diagnosis.InstalledScheduler;
 import io.systole.control.execution.ClusterTime;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.report.HostSignals;
@@ -96,24 +95,6 @@ public final class LiveAccess implements ClusterAccess {
             return tools.configured();
         } catch (ToolException failure) {
             throw SchedulerCommand.failure(failure);
-        }
-    }
-
-    @Override
-    public Reported<List<InstalledScheduler>> schedulers() {
-        try {
-            var versions = tools.reports(HostSignals.SCHEDULER);
-            return new Reported.Known<>(
-                    tools.nodes().stream()
-                            .filter(ClusterNode::isOnline)
-                            .map(node ->
-                                    new InstalledScheduler(
-                                            new NodeName(node.name()),
-                                            Optional.ofNullable(
-                                                    versions.get(new NodeName(node.name())))))
-                            .toList());
-        } catch (ToolException unknown) {
-            return new Reported.Unknown<>(unknown.getMessage());
         }
     }
 

@@ -47,7 +47,12 @@ public final class CommandGroups {
                             List.of("simulate", "audit", "review", "dev", "conformance")),
                     new Group(
                             "Set up",
-                            List.of("scheduler", "declare-capacity", "completion", "help")));
+                            List.of(
+                                    "scheduler",
+                                    "declare-capacity",
+                                    "accept",
+                                    "completion",
+                                    "help")));
 
     private CommandGroups() {}
 

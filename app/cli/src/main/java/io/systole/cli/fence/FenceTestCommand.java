@@ -14,6 +14,7 @@ import io.systole.control.status.NextStep;
 import io.systole.control.text.ShutdownText;
 import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
+import io.systole.simulator.remedy.Advisor;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine;
@@ -62,7 +63,8 @@ final class FenceTestCommand extends ClusterCommand {
             return ExitCodes.LIVE;
         }
         String afterwards =
-                NextStep.undrain(cluster.snapshot(), List.of(target)).after("When it is up again");
+                NextStep.undrain(Advisor.of(cluster.snapshot().schedule()), List.of(target))
+                        .after("When it is up again");
         Duration took =
                 new FencingExecution(cluster, change, execution).fence(target, FenceAction.REBOOT);
         execution.print(

@@ -21,6 +21,7 @@ import io.systole.cli.request.ResourceCommand;
 import io.systole.cli.request.ShutdownCommand;
 import io.systole.cli.request.UndrainCommand;
 import io.systole.cli.request.WaitCommand;
+import io.systole.cli.status.AcceptCommand;
 import io.systole.cli.status.DoctorCommand;
 import io.systole.cli.status.StatusCommand;
 import io.systole.cli.status.WhyCommand;
@@ -51,6 +52,7 @@ public final class ClusterCommands {
         var commands = new LinkedHashMap<String, Supplier<CommandSpec>>();
         commands.put("status", () -> new StatusCommand(access).command());
         commands.put("doctor", () -> new DoctorCommand(access).command());
+        commands.put("accept", () -> new AcceptCommand(access).command());
         commands.put("drain", () -> new DrainCommand(access).command());
         commands.put("undrain", () -> new UndrainCommand(access).command());
         commands.put("declare-capacity", () -> new DeclareCapacityCommand(access).command());

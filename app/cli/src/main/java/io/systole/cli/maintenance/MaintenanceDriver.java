@@ -16,8 +16,8 @@ import io.systole.control.plan.RunPlan;
 import io.systole.control.preview.DrainForecast;
 import io.systole.control.preview.RunPlanText;
 import io.systole.control.request.Progress;
+import io.systole.control.status.MaintenanceAdvice;
 import io.systole.control.text.HostStateText;
-import io.systole.control.text.MaintenanceText;
 import io.systole.control.text.ShutdownText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
@@ -116,7 +116,7 @@ final class MaintenanceDriver {
             while (true) {
                 Progress progress = watcher.until(this::progressToNextWork, deadline);
                 reportNotReturned();
-                Optional<String> unhealthyVms = MaintenanceText.unhealthy(cluster.document());
+                Optional<String> unhealthyVms = MaintenanceAdvice.unhealthy(cluster.document());
                 if (unhealthyVms.isPresent()) {
                     execution.print(unhealthyVms.get());
                     return ExitCodes.UNHEALTHY;
@@ -196,7 +196,7 @@ final class MaintenanceDriver {
     private boolean runWork(NodeName host) throws InterruptedException {
         // Clear the remark of an earlier attempt. With a reboot, `HostReboot` records the state.
         if (!work.reboots()) cluster.change(document -> MaintenanceRun.working(document, host));
-        ShutdownText.note(host, cluster.view().shutdown(host)).ifPresent(execution::print);
+        cluster.view().shutdown(host).note(host).ifPresent(execution::print);
         workedOn = Optional.of(host);
         Optional<HostWork.Unfinished> unfinished =
                 work.reboots()
@@ -269,7 +269,7 @@ final class MaintenanceDriver {
             return new Progress.Done("");
         if (!view.isSettled() || run.containsValue(State.WAITING))
             return new Progress.UnderWay(
-                    MaintenanceText.awaitedStorage(view.snapshot()).orElse(""));
+                    MaintenanceAdvice.awaitedStorage(view.snapshot()).orElse(""));
         return run.containsValue(State.PAUSED)
                 ? new Progress.Done("The run is paused. To continue: " + work.resumption())
                 : new Progress.Done("The maintenance run is complete.");
@@ -281,7 +281,7 @@ final class MaintenanceDriver {
             return new Progress.Done("");
         if (work.reboots() && hostReadyForWork(view).filter(host::equals).isPresent()) {
             long minutes =
-                    MaintenanceText.waited(cluster.snapshot(), host)
+                    MaintenanceAdvice.waited(cluster.snapshot(), host)
                             .map(Duration::toMinutes)
                             .orElse(0L);
             // A message is printed whenever its text changes, so round the time: two minutes, then
@@ -291,7 +291,8 @@ final class MaintenanceDriver {
                     minutes < 2
                             ? "Waiting for %s to boot, and for Pacemaker and systoled to start there."
                                     .formatted(host)
-                            : MaintenanceText.notBack(view.document(), host, Optional.of(waited)));
+                            : MaintenanceAdvice.notBack(
+                                    view.document(), host, Optional.of(waited)));
         }
         return CibValues.hasJoined(view.document(), host)
                 ? new Progress.Done("")

@@ -1,6 +1,7 @@
 package io.systole.cli.render;
 
-import io.systole.control.diagnosis.Finding;
+import io.systole.control.risk.AuditReport;
+import io.systole.control.risk.Finding;
 import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -8,7 +9,6 @@ import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.EventImpact;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /// Converts the result of `systole audit` to maps for JSON and YAML output.
@@ -19,9 +19,12 @@ import java.util.Map;
 public final class AuditJson {
     private AuditJson() {}
 
-    public static Map<String, Object> data(Audit audit, List<Finding> dangers) {
+    public static Map<String, Object> data(AuditReport report) {
+        Audit audit = report.audit();
         var map = new LinkedHashMap<String, Object>();
-        map.put("dangers", dangers.stream().map(Finding::data).toList());
+        map.put("protection", report.protection());
+        map.put("dangers", report.dangers().stream().map(Finding::data).toList());
+        map.put("warnings", report.warnings().stream().map(Finding::data).toList());
         map.put("findings", audit.findings().stream().map(AuditJson::finding).toList());
         map.put("absent", audit.absent());
         map.put("down", audit.down());

@@ -1,8 +1,9 @@
 package io.systole.cli.render;
 
-import io.systole.control.diagnosis.Finding;
 import io.systole.control.output.Columns;
-import io.systole.control.text.AuditProblem;
+import io.systole.control.risk.AuditProblem;
+import io.systole.control.risk.AuditReport;
+import io.systole.control.risk.Finding;
 import io.systole.control.text.Display;
 import io.systole.control.text.WrappedText;
 import io.systole.model.NameList;
@@ -30,18 +31,34 @@ public final class AuditText {
 
     private AuditText() {}
 
-    public static String render(Audit audit, List<Finding> dangers, Display display) {
+    public static String render(AuditReport report, Display display) {
         var text = new WrappedText(display);
+        int number = addProblems(text, report, display);
+        for (Finding warning : report.warnings())
+            DiagnosisText.add(text, ++number, warning, display);
+        return text.toString();
+    }
+
+    /// Adds all but the warnings, and returns the last number used.
+    private static int addProblems(WrappedText text, AuditReport report, Display display) {
+        Audit audit = report.audit();
+        List<Finding> dangers = report.dangers();
         List<AuditProblem> problems = AuditProblem.of(audit.findings());
-        text.paragraph(verdict(audit, dangers, problems));
+        long warnings = report.warnings().stream().filter(it -> it.accepted().isEmpty()).count();
+        text.paragraph(
+                verdict(report, problems)
+                        + (warnings == 0
+                                ? ""
+                                : " See also " + DiagnosisText.count(warnings, "warning") + "."));
         int number = 0;
         for (Finding danger : dangers) DiagnosisText.add(text, ++number, danger, display);
         if (!dangers.isEmpty()) text.verbatim("\n");
         // There are no trials if the cluster can't recover anything, as without quorum.
-        if (audit.trials().isEmpty() && audit.absent().isEmpty())
-            return text.paragraph(
-                            "Drains and host failures were not simulated: as it is, the cluster recovers nothing.")
-                    .toString();
+        if (audit.trials().isEmpty() && audit.absent().isEmpty()) {
+            text.paragraph(
+                    "Drains and host failures were not simulated: as it is, the cluster recovers nothing.");
+            return number;
+        }
         if (!audit.absent().isEmpty())
             text.paragraph(
                     "Not in service, so not checked: %s.".formatted(NameList.and(audit.absent())));
@@ -68,16 +85,21 @@ public final class AuditText {
                     .paragraph(
                             "… and %d more (--verbose shows all)."
                                     .formatted(problems.size() - shown));
-        return text.toString();
+        return number;
     }
 
-    private static String verdict(Audit audit, List<Finding> dangers, List<AuditProblem> problems) {
+    private static String verdict(AuditReport report, List<AuditProblem> problems) {
+        Audit audit = report.audit();
+        List<Finding> dangers = report.dangers();
         int count = dangers.size() + problems.size();
+        if (count == 0 && audit.trials().isEmpty()) return "Nothing could be simulated.";
+        if (count == 0 && !(audit.absent().isEmpty() && audit.down().isEmpty()))
+            return "Not all could be checked. The rest has no problem.";
         if (count == 0)
-            return audit.absent().isEmpty() && audit.down().isEmpty() && !audit.trials().isEmpty()
-                    ? "No problems found: each host can be drained, fail and return without an avoidable outage."
-                    : "Not all could be checked. The rest has no problem.";
-        String found = count == 1 ? "1 problem found" : count + " problems found";
+            return report.others().stream().anyMatch(it -> it.accepted().isPresent())
+                    ? "No problems found, apart from the accepted risks."
+                    : "No problems found: each host can be drained, fail and return without an avoidable outage.";
+        String found = DiagnosisText.count(count, "problem") + " found";
         if (!dangers.isEmpty()) return found + ".";
         String worst =
                 switch (audit.findings().getFirst().effect()) {

@@ -1,8 +1,7 @@
 package io.systole.cli.render;
 
-import io.systole.control.diagnosis.Finding;
-import io.systole.control.status.ClusterStatus;
-import io.systole.control.status.Protection;
+import io.systole.control.risk.Finding;
+import io.systole.control.risk.Protection;
 import io.systole.control.text.Display;
 import io.systole.control.text.WrappedText;
 import java.util.List;
@@ -11,23 +10,12 @@ import java.util.List;
 public final class DiagnosisText {
     private DiagnosisText() {}
 
-    public static String render(ClusterStatus status, List<Finding> findings, Display display) {
+    public static String render(Protection verdict, List<Finding> findings, Display display) {
         var text =
-                new WrappedText(display)
-                        .paragraph(verdict(status.protection(), findings))
-                        .paragraph(count(findings));
+                new WrappedText(display).paragraph(verdict.sentence()).paragraph(count(findings));
         int number = 0;
         for (Finding finding : findings) add(text, ++number, finding, display);
         return text.toString();
-    }
-
-    /// `status` only simulates the clean loss of each host, so a danger that it does not examine overrules it.
-    private static String verdict(Protection protection, List<Finding> findings) {
-        return protection.level() == Protection.Level.PROTECTED
-                        && findings.stream()
-                                .anyMatch(it -> it.severity() == Finding.Severity.DANGER)
-                ? "At risk: all VMs run, but the configuration has a danger."
-                : protection.sentence();
     }
 
     static void add(WrappedText text, int number, Finding finding, Display display) {
@@ -36,34 +24,38 @@ public final class DiagnosisText {
         text.verbatim("\n")
                 .labelled(label, word(finding) + finding.what())
                 .labelled(indent, finding.why());
+        finding.accepted().ifPresent(it -> text.labelled(indent + "Accepted because: ", it));
         String next = "Next: ";
         for (String command : display.commands(finding.next().steps())) {
             text.verbatim(indent + next + command + "\n");
             next = " ".repeat(next.length());
         }
+        if (finding.severity() == Finding.Severity.DANGER || display.verbose())
+            finding.accept()
+                    .ifPresent(it ->
+                            text.verbatim(indent + "If intended: " + it + " --reason TEXT\n"));
     }
 
     private static String count(List<Finding> findings) {
-        if (findings.isEmpty()) return "No problems found.";
         long problems =
                 findings.stream().filter(it -> it.severity() != Finding.Severity.ADVICE).count();
-        long hints = findings.size() - problems;
-        return (problems == 0
-                        ? "No problems"
-                        : problems == 1 ? "1 problem" : problems + " problems")
+        long accepted = findings.stream().filter(it -> it.accepted().isPresent()).count();
+        long hints = findings.size() - problems - accepted;
+        return (problems == 0 ? "No problems" : count(problems, "problem"))
                 + " found"
-                + (hints == 0
-                        ? "."
-                        : hints == 1
-                                ? ", and 1 suggestion."
-                                : ", and %d suggestions.".formatted(hints));
+                + (hints == 0 ? "." : ", and " + count(hints, "suggestion") + ".")
+                + (accepted == 0 ? "" : " " + count(accepted, "risk") + " accepted.");
+    }
+
+    static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     private static String word(Finding finding) {
         return switch (finding.severity()) {
             case DANGER -> "Danger: ";
             case WARNING -> "Warning: ";
-            case ADVICE -> "";
+            case ADVICE -> finding.accepted().isPresent() ? "Accepted: " : "";
         };
     }
 }

@@ -8,7 +8,8 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.OutputFormat;
 import io.systole.control.output.IdleWait;
-import io.systole.control.status.ClusterProblem;
+import io.systole.control.risk.ClusterProblem;
+import io.systole.control.risk.Protection;
 import io.systole.control.text.Display;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -26,7 +27,7 @@ public final class WaitCommand extends ClusterCommand {
                 "wait",
                 "Wait until the cluster is at rest.",
                 List.of(
-                        " 0:at rest, and all is well",
+                        " 0:at rest, and nothing is held, down or in doubt",
                         "12:at rest, but something is held, down or in doubt",
                         "14:at rest, but a VM is unhealthy",
                         "64:invalid usage",
@@ -60,8 +61,11 @@ public final class WaitCommand extends ClusterCommand {
 
     private static String text(IdleWait result) {
         if (result.waitingFor().isPresent()) return "Timed out. " + result.waitingFor().get();
+        var risk =
+                result.protection()
+                        .filter(it -> it.level().compareTo(Protection.Level.AT_RISK) >= 0);
         return result.troubles().isEmpty()
-                ? "The cluster is at rest."
+                ? "The cluster is at rest." + risk.map(it -> "\n" + it.sentence()).orElse("")
                 : result.troubles().stream()
                         .map(it -> it.sentence().replaceAll("\\s*\\R\\s*", " "))
                         .collect(Collectors.joining("\n"));

@@ -11,10 +11,11 @@ import io.systole.cli.command.OutputFormat;
 import io.systole.cli.files.CibFiles;
 import io.systole.cli.render.AuditJson;
 import io.systole.cli.render.AuditText;
-import io.systole.control.diagnosis.ClusterStateDiagnostic;
-import io.systole.control.diagnosis.Finding;
+import io.systole.control.risk.Assessment;
+import io.systole.control.risk.AuditReport;
 import io.systole.control.view.Snapshot;
-import io.systole.simulator.audit.Audit;
+import io.systole.model.Policy;
+import io.systole.scheduler.Scheduler;
 import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine;
@@ -34,8 +35,8 @@ public final class AuditCommand extends Command {
                         "audit",
                         "Simulate the drain and failure of each host, and suggest fixes.",
                         List.of(
-                                " 0:no problem was found",
-                                "11:there is a danger, or something would be interrupted needlessly",
+                                " 0:there are at most warnings and accepted risks",
+                                "11:there is a danger or an avoidable outage, or nothing could be simulated",
                                 "64:invalid usage",
                                 "66:there is no such input",
                                 "78:the CIB is invalid"),
@@ -43,7 +44,7 @@ public final class AuditCommand extends Command {
                         "  systole audit cib.xml -o json     for programs")
                 .description(
                         "",
-                        "Checks fencing, quorum and maintenance mode first. Then simulates the drain, the failure and the return of each host, and reports the outages that could be"
+                        "Reports the dangers and warnings of `doctor` that a CIB shows. Then simulates the drain, the failure and the return of each host, and reports the outages that could be"
                                 + " avoided: of resources on other hosts, of those that can migrate live, and of those that would"
                                 + " stay down or lose their primary. Every suggested fix has been simulated. Nothing is changed.",
                         "");
@@ -63,15 +64,15 @@ public final class AuditCommand extends Command {
                     "%s has no status, so it does not show what runs where.%nUse the CIB of a running cluster: cibadmin -Q"
                             .formatted(document.title()));
         Instant now = Instant.now();
-        var audit = Audit.of(document.cib(), now, AuditWorkers.showingProgress());
-        List<Finding> dangers =
-                ClusterStateDiagnostic.of(Snapshot.ofSaved(document.cib(), now, audit.policy()));
+        Policy policy = Scheduler.policyOf(document.cib(), now).orElse(Policy.PACEMAKER);
+        AuditReport report =
+                Assessment.audit(
+                        Snapshot.ofSaved(document.cib(), now, policy),
+                        AuditWorkers.showingProgress());
         print(
                 layout.render(
-                        () -> AuditJson.data(audit, dangers),
-                        () -> AuditText.render(audit, dangers, display.display())));
-        return audit.findings().isEmpty() && dangers.isEmpty()
-                ? CommandLine.ExitCode.OK
-                : ExitCodes.OUTAGE;
+                        () -> AuditJson.data(report),
+                        () -> AuditText.render(report, display.display())));
+        return report.isPassed() ? CommandLine.ExitCode.OK : ExitCodes.OUTAGE;
     }
 }

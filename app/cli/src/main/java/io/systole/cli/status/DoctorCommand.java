@@ -7,16 +7,12 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.OutputFormat;
 import io.systole.cli.render.DiagnosisText;
 import io.systole.cli.simulate.AuditWorkers;
-import io.systole.control.diagnosis.ClusterDiagnosis;
-import io.systole.control.diagnosis.DiagnosisContext;
-import io.systole.control.diagnosis.Finding;
-import io.systole.control.diagnosis.Finding.Severity;
-import io.systole.control.status.ClusterStatus;
-import io.systole.control.status.HostFencing;
-import io.systole.control.view.Snapshot;
-import io.systole.simulator.audit.Audit;
+import io.systole.control.execution.OperatedCluster;
+import io.systole.control.risk.Assessment;
+import io.systole.control.risk.Finding;
+import io.systole.control.risk.Finding.Severity;
+import io.systole.control.view.ClusterView;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine;
 
 /// `systole doctor`: diagnoses risks in a running cluster, and suggests fixes.
@@ -30,9 +26,9 @@ public final class DoctorCommand extends ClusterCommand {
                 "doctor",
                 "Check the cluster for risks and suggest fixes.",
                 List.of(
-                        " 0:nothing is wrong; there may be advice",
-                        "10:VMs risk avoidable outages",
-                        "11:VMs stay down or are damaged if a host fails now",
+                        " 0:there are at most suggestions and accepted risks",
+                        "10:there is a warning: VMs risk avoidable outages",
+                        "11:there is a danger, so the cluster is not protected",
                         "64:invalid usage",
                         "69:no cluster answers on this host",
                         "77:not allowed"),
@@ -42,25 +38,14 @@ public final class DoctorCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        var cluster = connect();
-        cluster.cluster().repeatPrechecks();
-        Snapshot snapshot = cluster.snapshot();
-        ClusterStatus status = cluster.status();
-        Optional<Audit> audit =
-                ClusterDiagnosis.audit(snapshot, status, AuditWorkers.showingProgress());
-        List<Finding> findings =
-                ClusterDiagnosis.of(
-                        new DiagnosisContext(
-                                snapshot,
-                                status,
-                                HostFencing.of(cluster.cluster(), snapshot),
-                                audit,
-                                access().schedulers(),
-                                access().isDaemonEnabled()));
+        Assessment assessment = assess(connect(), access());
+        List<Finding> findings = assessment.findings();
         print(
                 layout.render(
                         () -> findings.stream().map(Finding::data).toList(),
-                        () -> DiagnosisText.render(status, findings, display.display())));
+                        () ->
+                                DiagnosisText.render(
+                                        assessment.protection(), findings, display.display())));
         // The findings are sorted, the worst first. OUTAGE (11) and LIVE (10) are named after their
         // meaning in other commands; here they only rank the severity.
         Severity worst = findings.isEmpty() ? Severity.ADVICE : findings.getFirst().severity();
@@ -69,5 +54,17 @@ public final class DoctorCommand extends ClusterCommand {
             case WARNING -> ExitCodes.LIVE;
             case ADVICE -> CommandLine.ExitCode.OK;
         };
+    }
+
+    static Assessment assess(OperatedCluster cluster, ClusterAccess access)
+            throws InterruptedException {
+        cluster.cluster().repeatPrechecks();
+        ClusterView view = cluster.view();
+        return Assessment.thorough(
+                view,
+                cluster.status(view),
+                cluster.cluster(),
+                AuditWorkers.showingProgress(),
+                access.isDaemonEnabled());
     }
 }

@@ -349,7 +349,7 @@ class ReportedClustersTest {
                         "<nvpair id='quorum' name='no-quorum-policy' value='ignore'/></cluster_property_set>"),
                 "doctor");
         assertShown(
-                "At risk: all VMs run, but the configuration has a danger.",
+                "At risk: the cluster ignores the loss of its quorum.",
                 "Danger: The cluster ignores");
     }
 }

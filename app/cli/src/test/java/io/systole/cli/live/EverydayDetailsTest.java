@@ -7,7 +7,7 @@ import io.systole.cli.command.CommandGroups;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.HostPrechecks;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.text.Display;
 import io.systole.control.text.WrappedText;
 import io.systole.control.view.ClusterView;

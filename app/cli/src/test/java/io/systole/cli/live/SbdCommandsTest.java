@@ -98,7 +98,7 @@ class SbdCommandsTest extends SimulatedCommands {
     void theWatchdogFencesOnlyTheHostsInItsList() {
         start(document -> withOnlyDevice(withThirdHost(document), "fence_watchdog"));
         type("doctor");
-        assertReported("xen2 can't be fenced: no fence device can reach it");
+        assertReported("xen2 and xen3 can't be fenced: no fence device can reach them");
         assertFalse(out.contains("xen1 can't be fenced"), out);
     }
 
@@ -110,6 +110,6 @@ class SbdCommandsTest extends SimulatedCommands {
                         "stonith-watchdog-timeout",
                         "0"));
         type("doctor");
-        assertReported("xen1 can't be fenced: no fence device can reach it");
+        assertReported("xen1, xen2 and xen3 can't be fenced: no fence device can reach them");
     }
 }

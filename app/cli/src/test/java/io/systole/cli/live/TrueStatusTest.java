@@ -11,7 +11,7 @@ import io.systole.control.edit.TargetRole;
 import io.systole.control.request.DrainHosts;
 import io.systole.control.request.Progress;
 import io.systole.control.request.RestartResource;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.PendingChanges;

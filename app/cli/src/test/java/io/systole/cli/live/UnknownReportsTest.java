@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cli.access.ClusterAccess;
-import io.systole.cli.access.LiveAccess;
 import io.systole.control.Cluster;
 import io.systole.control.ClusterReply;
 import io.systole.control.report.DaemonReports;
@@ -22,6 +20,8 @@ import io.systole.http.Listener;
 import io.systole.http.ServedCluster;
 import io.systole.model.Policy;
 import io.systole.pacemaker.journal.JournalReader;
+import io.systole.pacemaker.live.ReportReader;
+import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -57,27 +57,16 @@ class UnknownReportsTest extends SimulatedCommands {
                         });
     }
 
-    private boolean areToolsBroken;
-
-    @Override
-    ClusterAccess access(ClusterAccess simulated) {
-        if (!areToolsBroken) return simulated;
-        var live = new LiveAccess((_, _) -> new Programs.Result(1, "", "broken"));
-        return (ClusterAccess)
-                Proxy.newProxyInstance(
-                        ClusterAccess.class.getClassLoader(),
-                        new Class<?>[] {ClusterAccess.class},
-                        (_, method, arguments) ->
-                                method.invoke(
-                                        method.getName().equals("schedulers") ? live : simulated,
-                                        arguments));
-    }
-
     @Test
     void unreadableSchedulersAreNotTakenForEqualOnes() {
-        areToolsBroken = true;
-        assertNotEquals(0, type("doctor"));
-        assertReported("The schedulers of the hosts can't be read");
+        var tools = new PacemakerTools((_, _) -> new Programs.Result(1, "", "broken"));
+        answers.put(
+                "reports",
+                () ->
+                        new ReportReader(tools, cluster::now)
+                                .reports(cluster.document(), Optional.empty()));
+        assertEquals(10, type("doctor"));
+        assertReported("Warning: The hosts' reports can't be read");
     }
 
     @Test

@@ -10,8 +10,8 @@ import io.systole.control.load.HostLoad;
 import io.systole.control.load.LoadLimits;
 import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.VmFinding;
-import io.systole.control.status.HostsAtRisk;
-import io.systole.control.status.MixedSchedulers;
+import io.systole.control.risk.Assessment;
+import io.systole.control.risk.RiskKind;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
@@ -124,7 +124,8 @@ final class BalancePlanner {
             return Optional.of(
                     "The cluster is busy or in maintenance mode. Try again when it is idle.");
         // Pacemaker's own scheduler would restart what depends on a VM that migrates.
-        return MixedSchedulers.of(view.snapshot())
+        return Assessment.of(view).keys(RiskKind.STOCK_SCHEDULER).stream()
+                .findAny()
                 .map(_ -> "Not all hosts run Systole's scheduler. See `systole doctor`.");
     }
 
@@ -356,9 +357,9 @@ final class BalancePlanner {
     /// Returns whether the moves put no further host at risk, and take no VM from a safe host to a host at risk. A host is at
     /// risk if the cluster would not survive its loss.
     private boolean isAsProtected(ClusterView later, List<ResourceImpact.Live> moves) {
-        List<NodeName> endangered = HostsAtRisk.of(later);
+        List<NodeName> endangered = Assessment.of(later).hostsAtRisk();
         if (endangered.isEmpty()) return true;
-        List<NodeName> before = atRisk == null ? HostsAtRisk.of(view) : atRisk;
+        List<NodeName> before = atRisk == null ? Assessment.of(view).hostsAtRisk() : atRisk;
         atRisk = before;
         return before.containsAll(endangered)
                 && moves.stream()

@@ -7,7 +7,7 @@ import io.systole.control.edit.CibValues;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.ClusterEventFinder;
 import io.systole.control.request.Progress;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.control.view.UnfinishedMigrations;
@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -140,15 +139,15 @@ public final class OperatedCluster {
 
     /// Returns the status at the time of this view, even if the cluster has changed since.
     public ClusterStatus status(ClusterView present) {
-        var progress = cluster.migrationProgress();
+
         // The cached status is reused only if it belongs to this view.
         return ClusterStatus.of(
-                        snapshot().with(present.document()),
-                        present,
-                        progress.orElse(Map.of()),
-                        knownStatus.filter(_ ->
-                                view.filter(it -> it.snapshot() == present.snapshot()).isPresent()))
-                .with(cluster.leftoverDomains(), progress);
+                snapshot().with(present.document()),
+                present,
+                cluster.migrationProgress(),
+                cluster.leftoverDomains(),
+                knownStatus.filter(
+                        _ -> view.filter(it -> it.snapshot() == present.snapshot()).isPresent()));
     }
 
     /// Seeds the cache with a view and its status. They are used for as long as the view is current.

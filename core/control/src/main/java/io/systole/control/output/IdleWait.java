@@ -3,7 +3,9 @@ package io.systole.control.output;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibValues;
 import io.systole.control.execution.OperatedCluster;
-import io.systole.control.status.ClusterProblem;
+import io.systole.control.risk.Assessment;
+import io.systole.control.risk.ClusterProblem;
+import io.systole.control.risk.Protection;
 import io.systole.control.text.WaitingText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
@@ -25,9 +27,14 @@ import java.util.function.Predicate;
 ///
 /// @param waitingFor what was still under way when the time was up, as a sentence
 /// @param troubles   the problems of the idle cluster
+/// @param protection the verdict on the idle cluster
 /// @param atRest whether the cluster has become idle before the deadline. This is observed, not simulated as in
 ///     [Snapshot#atRest]
-public record IdleWait(boolean atRest, Optional<String> waitingFor, List<ClusterProblem> troubles) {
+public record IdleWait(
+        boolean atRest,
+        Optional<String> waitingFor,
+        List<ClusterProblem> troubles,
+        Optional<Protection> protection) {
     /// How long the cluster must stay idle. An election, a clean-up or a changed node attribute reaches the CIB only after
     /// a moment.
     private static final Duration CONFIRMATION = Duration.ofSeconds(3);
@@ -64,7 +71,7 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
                 unchangedSince = cluster.now();
             }
             if (awaited.isPresent() && !cluster.now().isBefore(deadline))
-                return new IdleWait(/* atRest= */ false, awaited, List.of());
+                return new IdleWait(/* atRest= */ false, awaited, List.of(), Optional.empty());
             if (hasLasted && !awaited.equals(lastReported)) {
                 awaited.ifPresent(listener);
                 lastReported = awaited;
@@ -77,10 +84,12 @@ public record IdleWait(boolean atRest, Optional<String> waitingFor, List<Cluster
             view = next;
             activity = nextActivity;
         }
+        var assessment = Assessment.of(view, cluster.cluster().leftoverDomains().orElse(List.of()));
         return new IdleWait(
                 /* atRest= */ true,
                 /* waitingFor= */ Optional.empty(),
-                ClusterProblem.of(view, cluster.status(view)));
+                assessment.problems(),
+                Optional.of(assessment.protection()));
     }
 
     /// Describes what the cluster is doing, or will do by itself. Empty if it is idle.

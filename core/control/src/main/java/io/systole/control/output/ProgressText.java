@@ -7,6 +7,7 @@ import io.systole.control.request.DrainStage;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
 import io.systole.control.request.UndrainHosts;
+import io.systole.control.status.MaintenanceAdvice;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.MaintenanceText;
 import io.systole.control.text.ShutdownText;
@@ -77,7 +78,7 @@ public final class ProgressText {
                     && !cluster.view().shutdown(host).isHarmless())
                 lines.add(ShutdownText.ofEmpty(host, cluster.view().shutdown(host)));
         });
-        MaintenanceText.next(now).ifPresent(lines::add);
+        MaintenanceAdvice.next(now).ifPresent(lines::add);
         return lines;
     }
 }

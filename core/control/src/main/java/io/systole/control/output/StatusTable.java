@@ -5,8 +5,9 @@ import io.systole.control.edit.PlacementPin;
 import io.systole.control.edit.ResourceRelease;
 import io.systole.control.load.HostLoad;
 import io.systole.control.report.VmFinding;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.status.HostStatus;
+import io.systole.control.status.MaintenanceAdvice;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.text.Display;
 import io.systole.control.text.HostStateText;
@@ -69,7 +70,7 @@ public final class StatusTable {
         var lines = obstacles(/* withDoubts= */ false);
         MaintenanceText.summary(view.snapshot()).ifPresent(lines::add);
         // The notes leave out what the protection verdict in the first line says already.
-        MaintenanceText.next(view.snapshot())
+        MaintenanceAdvice.next(view.snapshot())
                 .filter(it -> !status.protection().remedy().equals(Optional.of(it)))
                 .ifPresent(lines::add);
         status.hosts().forEach(host -> host.quorumNote().ifPresent(lines::add));

@@ -2,7 +2,7 @@ package io.systole.control.output;
 
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.VmFinding;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.status.PlacedResource.Migration;
 import io.systole.control.status.PlacedResource.State;

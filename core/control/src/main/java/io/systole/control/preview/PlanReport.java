@@ -2,7 +2,7 @@ package io.systole.control.preview;
 
 import io.systole.control.plan.WhatIf;
 import io.systole.control.request.ChangePlan.Verdict;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import java.util.List;

@@ -34,7 +34,7 @@ public final class RefusalText {
                                     NameList.and(copy.current()), copy.describe(), copy.advice());
             case RequestRefusal.HostNeeded(var host, var shutdown) ->
                     "%s %s. ".formatted(host, ShutdownText.brief(shutdown))
-                            + ShutdownText.note(host, shutdown).orElseThrow();
+                            + shutdown.note(host).orElseThrow();
             case RequestRefusal.Both(var first, var second) -> of(first) + "\n" + of(second);
         };
     }

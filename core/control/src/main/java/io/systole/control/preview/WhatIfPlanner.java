@@ -23,7 +23,7 @@ import io.systole.control.request.RequestedStop;
 import io.systole.control.request.ResourceRequest;
 import io.systole.control.request.RestoreConfiguration;
 import io.systole.control.request.UndrainHosts;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.text.ImpactText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;

@@ -27,4 +27,15 @@ public enum QuorumLoss {
             default -> STOP;
         };
     }
+
+    /// Describes the effect of losing the quorum.
+    public String consequence() {
+        return switch (this) {
+            case STOP -> "all VMs would be stopped";
+            case FREEZE -> "no VM would be recovered any more";
+            case FENCE -> "the other hosts would be fenced";
+            case RESET -> "the other hosts would reset (SBD without a disk)";
+            case IGNORE -> "the other hosts would keep running";
+        };
+    }
 }

@@ -50,4 +50,40 @@ public sealed interface ShutdownSafety {
         return new CostsQuorum(
                 others.stream().filter(votes::has).toList(), left.total(), votes.needed(), then);
     }
+
+    /// Returns why the host must stay on, or a warning for the time that it is off.
+    default Optional<String> note(NodeName host) {
+        return switch (this) {
+            case Harmless(var waitsForAll) ->
+                    waitsForAll
+                            ? Optional.of(
+                                    "While %s is off, restart no other host: it may wait for %s before it runs anything (wait_for_all)."
+                                            .formatted(host, host))
+                            : Optional.empty();
+            case CostsQuorum cost -> Optional.of(count(host, cost));
+            case Tie() ->
+                    Optional.of(
+                            "Without %s half of the votes are left, and auto_tie_breaker_node in corosync.conf decides."
+                                    .formatted(host));
+            case Unknown() ->
+                    Optional.of(
+                            "Corosync has not reported its votes. Count them as root on a host: corosync-quorumtool -s");
+        };
+    }
+
+    private static String count(NodeName host, CostsQuorum cost) {
+        if (cost.isOnlyForSbd())
+            return "Without %s the other host would reset: SBD has no disk, and Corosync has two_node. First add a quorum device or an SBD disk."
+                    .formatted(host);
+        List<String> others = cost.others().stream().map(NodeName::value).toList();
+        return "Without %s%s the cluster has %d %s and needs %d: %s. First bring %s back into service."
+                .formatted(
+                        host,
+                        others.isEmpty() ? "" : " and " + String.join(", ", others),
+                        cost.left(),
+                        cost.left() == 1 ? "vote" : "votes",
+                        cost.needed(),
+                        cost.then().consequence(),
+                        others.isEmpty() ? "what is missing" : String.join(" or ", others));
+    }
 }

@@ -18,8 +18,9 @@ public record Autostart(String resource, NodeName host, String file) {
         return GuestKind.ofFile(file).tool();
     }
 
-    public String sentence() {
-        return "%s starts %s at each boot, by %s, wherever else it runs."
+    /// Returns the finding as a clause.
+    public String describe() {
+        return "%s starts %s at each boot, by %s, wherever else it runs"
                 .formatted(host, resource, tool().autostarter());
     }
 

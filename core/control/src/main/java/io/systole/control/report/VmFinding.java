@@ -104,20 +104,8 @@ public record VmFinding(
     /// Merges findings that differ only in their VM, for the kinds that many VMs share.
     public static List<VmFinding> merged(List<VmFinding> findings) {
         var alike = new LinkedHashMap<VmFinding, Set<String>>();
-        for (VmFinding it : findings) {
-            boolean isOnAllHosts =
-                    it.kind == Kind.UNMANAGED
-                            || it.kind == Kind.NO_HYPERVISOR
-                            || it.kind == Kind.NO_ACPI_SHUTDOWN;
-            boolean isCommon =
-                    isOnAllHosts || it.kind == Kind.COPY_OUTDATED || it.kind == Kind.OWN_DEFINITION;
-            var key =
-                    isCommon
-                            ? new VmFinding(
-                                    ALL, it.host.filter(_ -> !isOnAllHosts), it.kind, it.subject)
-                            : it;
-            alike.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(it.resource);
-        }
+        for (VmFinding it : findings)
+            alike.computeIfAbsent(it.commonPart(), _ -> new LinkedHashSet<>()).add(it.resource);
         return alike.entrySet().stream()
                 .map(it ->
                         new VmFinding(
@@ -130,7 +118,16 @@ public record VmFinding(
                 .toList();
     }
 
-    private String where() {
+    /// Returns what the findings that are [#merged] with this one have in common.
+    public VmFinding commonPart() {
+        if (kind == Kind.UNMANAGED || kind == Kind.NO_HYPERVISOR || kind == Kind.NO_ACPI_SHUTDOWN)
+            return new VmFinding(ALL, Optional.empty(), kind, subject);
+        return kind == Kind.COPY_OUTDATED || kind == Kind.OWN_DEFINITION
+                ? new VmFinding(ALL, host, kind, subject)
+                : this;
+    }
+
+    public String where() {
         return host.map(NodeName::value).orElse("its host");
     }
 

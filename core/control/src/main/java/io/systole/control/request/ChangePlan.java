@@ -12,6 +12,8 @@ import io.systole.control.migration.AbortPolicy;
 import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedPrecheck;
+import io.systole.control.risk.Assessment;
+import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ForcedMigrations;
 import io.systole.model.InstanceName;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The effects of a [Request], computed before the cluster is changed. The command line and the API use them to refuse the request,
@@ -246,6 +249,19 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                     resource, host, ResourceSettings.reason(changed, resource)));
         }
         return pins;
+    }
+
+    /// Returns the dangers that the cluster has only after the change, as clauses. What a drain or a stop takes away is the
+    /// purpose of the request, and the end of a drain only shows again what was there before.
+    public List<String> addedDangers(Request request) {
+        if (request instanceof DrainHosts
+                || request instanceof UndrainHosts
+                || request instanceof CancelShutdown
+                || request.isUrgent()
+                || request.stopped().isPresent()) return List.of();
+        Function<Snapshot, Assessment> atRest =
+                it -> Assessment.of(ClusterView.atRest(it.atRest()));
+        return atRest.apply(after()).dangersAddedTo(() -> atRest.apply(before.afterRunningWork()));
     }
 
     /// Returns the problems that the prechecks have found for the live migrations of this plan.

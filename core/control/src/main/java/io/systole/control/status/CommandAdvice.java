@@ -79,8 +79,8 @@ public final class CommandAdvice {
                                             it.fix()
                                                     .map(fix -> "To run it: " + fix.brief())
                                                     .orElse(
-                                                            ProtectionAssessor.why(
-                                                                    List.of(resource)))))
+                                                            "`systole why %s` explains why."
+                                                                    .formatted(resource))))
                     .orElse("The cluster is about to start it.");
         return advisor()
                 .confirm(

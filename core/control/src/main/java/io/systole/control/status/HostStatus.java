@@ -3,8 +3,6 @@ package io.systole.control.status;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.Drain;
 import io.systole.control.quorum.ShutdownSafety;
-import io.systole.control.text.HostStateText;
-import io.systole.control.text.ShutdownText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
@@ -100,7 +98,7 @@ public record HostStatus(
                 toState(state),
                 /* safeToPowerOff= */ state instanceof HostState.Off && mayShutDown,
                 mayShutDown,
-                shutdown.flatMap(it -> ShutdownText.note(host, it)),
+                shutdown.flatMap(it -> it.note(host)),
                 memory,
                 isDrainedOrRefilling
                         ? Optional.of(drain(document, host, state))
@@ -158,7 +156,7 @@ public record HostStatus(
                                 .filter(_ -> mayCleanUp && !remaining.failures().isEmpty());
         return new Blocker(
                 remaining.resource(),
-                HostStateText.because(remaining),
+                remaining.describe(),
                 remaining.remedy().isEmpty() ? List.of() : List.of(remaining.remedy()),
                 remaining.kind(),
                 retry);

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.control.report.Autostart;
 import io.systole.control.report.LeftoverDomain;
-import io.systole.control.view.Snapshot;
 import io.systole.model.Commands;
 import io.systole.model.NodeName;
 import io.systole.simulator.remedy.Advisor;
@@ -108,8 +107,8 @@ public final class NextStep {
     }
 
     /// Returns the command that undrains the hosts, or only its `--plan` form if `RemedyFilter` rejects it.
-    public static NextStep undrain(Snapshot cluster, List<NodeName> hosts) {
-        Optional<Fix> fix = Advisor.of(cluster.schedule()).confirm(it -> it.undrain(hosts));
+    public static NextStep undrain(Advisor advisor, List<NodeName> hosts) {
+        Optional<Fix> fix = advisor.confirm(it -> it.undrain(hosts));
         return fix.isPresent()
                 ? checked(() -> fix)
                 : line(

@@ -3,10 +3,12 @@ package io.systole.control.status;
 import io.systole.cib.status.MigrationRoute;
 import io.systole.control.edit.PlacementPin;
 import io.systole.control.report.MigrationProgress;
+import io.systole.control.view.ClusterView;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -115,7 +117,13 @@ public record PlacedResource(
         }
     }
 
-    boolean isVm() {
+    /// Returns the state of each primitive, in the order of the configuration.
+    public static List<PlacedResource> of(
+            ClusterView view, Map<String, MigrationProgress> progress) {
+        return new PlacedResources(view, progress).all();
+    }
+
+    public boolean isVm() {
         return kind == Kind.VM;
     }
 }

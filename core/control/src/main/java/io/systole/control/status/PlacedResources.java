@@ -19,6 +19,7 @@ import io.systole.control.status.PlacedResource.Kind;
 import io.systole.control.status.PlacedResource.Migration;
 import io.systole.control.status.PlacedResource.State;
 import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ServiceCheck;
 import io.systole.model.NameList;
@@ -46,12 +47,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Builds the [PlacedResource] of each primitive for a [ClusterStatus].
+/// Builds the [PlacedResource] of each primitive.
 final class PlacedResources {
     private final Element document;
     private final Map<String, List<PlacementPin>> pins;
     private final Instant now;
-    private final Set<NodeName> lost;
+    private final List<NodeName> lost;
     private final Map<String, MigrationProgress> progress;
     private final Set<String> vms;
     private final Configuration configuration;
@@ -76,13 +77,9 @@ final class PlacedResources {
     private final List<StrayGuest> strays;
     private final List<PlacedResource> found = new ArrayList<>();
 
-    /// @param lost hosts of which nothing is known
-    PlacedResources(
-            ClusterView view,
-            Observation observation,
-            Set<NodeName> lost,
-            Map<String, MigrationProgress> progress) {
+    PlacedResources(ClusterView view, Map<String, MigrationProgress> progress) {
         Snapshot snapshot = view.snapshot();
+        Observation observation = snapshot.observe();
         this.view = view;
         this.advice = new CommandAdvice(view::snapshot);
         this.document = snapshot.document();
@@ -90,7 +87,10 @@ final class PlacedResources {
         this.pins = PlacementPin.all(document, now);
         var cib = snapshot.cib();
         this.progress = progress;
-        this.lost = lost;
+        this.lost =
+                snapshot.hosts().stream()
+                        .filter(it -> view.host(it) instanceof HostState.Lost)
+                        .toList();
         this.outages = observation.storageOutages();
         this.isShutDown = ClusterShutdown.isInForce(document);
         if (!view.isSettled()) findStartWaits(observation);

@@ -1,16 +1,14 @@
 package io.systole.control.text;
 
-import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.edit.Drain;
 import io.systole.control.report.PastFencing;
+import io.systole.control.status.MaintenanceAdvice;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
-import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.UncertainVm;
-import io.systole.scheduler.observe.PrimitiveState.FailedMigration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,7 +26,7 @@ public final class HostStateText {
         Optional<String> runAdvice =
                 MaintenanceRun.current(view.document())
                         .filter(host::equals)
-                        .flatMap(_ -> MaintenanceText.next(view.snapshot()));
+                        .flatMap(_ -> MaintenanceAdvice.next(view.snapshot()));
         // A host that is off for the reboot of a maintenance run is not described as safe to power
         // off.
         boolean isRebooting =
@@ -52,7 +50,7 @@ public final class HostStateText {
             case HostState.Draining(var remaining) ->
                     "%s is being drained%s. Still there: %s."
                             .formatted(host, reason, String.join(", ", remaining));
-            case HostState.ShuttingDown it -> shuttingDown(host, it) + ".";
+            case HostState.ShuttingDown it -> it.describe(host) + ".";
             case HostState.Blocked blocked -> blocked(host, blocked);
             case HostState.Empty(), HostState.Off() when !view.shutdown(host).isHarmless() ->
                     ShutdownText.ofEmpty(host, view.shutdown(host));
@@ -64,42 +62,8 @@ public final class HostStateText {
                             .orElseGet(() ->
                                     "%s has left the cluster%s: it is safe to power off."
                                             .formatted(host, reason));
-            // `fencing` returns the successful fencing of a host that is off, but the failed
-            // attempt for a lost one.
-            case HostState.Lost() ->
-                    host
-                            + " is lost: the other hosts can't reach it, or Pacemaker was never started there. "
-                            + (view.snapshot().fencing(host).isPresent()
-                                    ? "Its fencing has failed. " + confirmation(host)
-                                    : afterLoss(view.snapshot(), host));
+            case HostState.Lost() -> HostState.Lost.describe(view.snapshot(), host);
         };
-    }
-
-    /// Describes what happens next to a lost host whose fencing has not failed.
-    public static String afterLoss(Snapshot cluster, NodeName host) {
-        if (ClusterShutdown.isInForce(cluster.document()))
-            return "It is not fenced, because the cluster is shut down.";
-        var wait = cluster.observe().hostWait().filter(_ -> cluster.cib().hasQuorum());
-        if (wait.isPresent())
-            return "After the shutdown, the cluster waits for " + wait.get().describe() + ".";
-        if (!cluster.observe().isFencingEnabled() || cluster.observe().isInMaintenanceMode())
-            return "Repair it, and start Pacemaker there.";
-        return cluster.cib().hasQuorum()
-                ? "The cluster fences %s, and then starts its VMs elsewhere.".formatted(host)
-                : "Without quorum it can't be fenced. Bring it back, and start Pacemaker there.";
-    }
-
-    /// Returns a clause such as `xen1 is shutting down; web, db have yet to leave`.
-    public static String shuttingDown(NodeName host, HostState.ShuttingDown state) {
-        List<String> remaining = state.remaining();
-        return host
-                + " is shutting down"
-                + (remaining.isEmpty()
-                        ? ""
-                        : "; %s %s yet to leave"
-                                .formatted(
-                                        String.join(", ", remaining),
-                                        remaining.size() == 1 ? "has" : "have"));
     }
 
     /// Returns a clause such as `xen1 was fenced by xen2 at …`.
@@ -111,18 +75,6 @@ public final class HostStateText {
                                 .map(by -> "fenced by " + by)
                                 .orElse("lost, and confirmed to be off"),
                         fencing.at().truncatedTo(ChronoUnit.SECONDS));
-    }
-
-    /// Returns the advice for a lost host that can't be fenced.
-    public static String confirmation(NodeName host) {
-        return "Make sure that %s is off, then: systole fence confirm %s".formatted(host, host);
-    }
-
-    /// Returns why a resource does not leave its host, as a clause.
-    public static String because(HostState.Remaining remaining) {
-        return remaining.failures().isEmpty() || remaining.awaited().isPresent()
-                ? remaining.because()
-                : FailedMigration.describe(remaining.failures());
     }
 
     /// Returns sentences such as `xen1 can NOT be emptied: web stays: …`.
@@ -173,7 +125,7 @@ public final class HostStateText {
     private static List<String> reasons(HostState.Blocked blocked) {
         var alike = new LinkedHashMap<String, List<String>>();
         for (HostState.Remaining it : blocked.causes())
-            alike.computeIfAbsent(because(it), _ -> new ArrayList<>()).add(it.resource());
+            alike.computeIfAbsent(it.describe(), _ -> new ArrayList<>()).add(it.resource());
         var reasons = new ArrayList<String>();
         alike.forEach((because, names) -> reasons.add(staying(names) + ": " + because));
         // The causes leave out clone instances, which stay only for the VMs that need them.

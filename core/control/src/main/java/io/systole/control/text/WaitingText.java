@@ -49,7 +49,7 @@ public final class WaitingText {
                         "Waiting for the fencing of "
                                 + host
                                 + (cluster.fencing(host).isPresent()
-                                        ? ", which has failed. " + HostStateText.confirmation(host)
+                                        ? ", which has failed. " + HostState.Lost.confirmation(host)
                                         : "."));
         String operations =
                 observed.primitives().stream()

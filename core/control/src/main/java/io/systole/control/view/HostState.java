@@ -1,5 +1,7 @@
 package io.systole.control.view;
 
+import io.systole.cib.status.ClusterShutdown;
+import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.time.Instant;
@@ -19,7 +21,19 @@ public sealed interface HostState {
     record Refilling(List<String> missing) implements HostState {}
 
     /// Pacemaker is stopping on the host without a drain, for example for a reboot.
-    record ShuttingDown(List<String> remaining) implements HostState {}
+    record ShuttingDown(List<String> remaining) implements HostState {
+        /// Returns a clause such as `xen1 is shutting down; web, db have yet to leave`.
+        public String describe(NodeName host) {
+            return host
+                    + " is shutting down"
+                    + (remaining.isEmpty()
+                            ? ""
+                            : "; %s %s yet to leave"
+                                    .formatted(
+                                            String.join(", ", remaining),
+                                            remaining.size() == 1 ? "has" : "have"));
+        }
+    }
 
     /// The host is being drained, and the cluster is still working on it.
     record Draining(List<String> remaining) implements HostState {}
@@ -94,6 +108,13 @@ public sealed interface HostState {
             String kind,
             Optional<UncertainVm> doubt,
             Optional<String> awaited) {
+        /// Returns why a resource does not leave its host, as a clause.
+        public String describe() {
+            return failures().isEmpty() || awaited().isPresent()
+                    ? because()
+                    : PrimitiveState.FailedMigration.describe(failures());
+        }
+
         Remaining(
                 String resource,
                 String because,
@@ -118,5 +139,32 @@ public sealed interface HostState {
     record Off() implements HostState {}
 
     /// The host has disappeared without leaving the cluster, or was never seen.
-    record Lost() implements HostState {}
+    record Lost() implements HostState {
+        public static String describe(Snapshot cluster, NodeName host) {
+            return host
+                    + " is lost: the other hosts can't reach it, or Pacemaker was never started there. "
+                    + (cluster.fencing(host).isPresent()
+                            ? "Its fencing has failed. " + confirmation(host)
+                            : afterLoss(cluster, host));
+        }
+
+        /// Describes what happens next to a lost host whose fencing has not failed.
+        public static String afterLoss(Snapshot cluster, NodeName host) {
+            if (ClusterShutdown.isInForce(cluster.document()))
+                return "It is not fenced, because the cluster is shut down.";
+            var wait = cluster.observe().hostWait().filter(_ -> cluster.cib().hasQuorum());
+            if (wait.isPresent())
+                return "After the shutdown, the cluster waits for " + wait.get().describe() + ".";
+            if (!cluster.observe().isFencingEnabled() || cluster.observe().isInMaintenanceMode())
+                return "Repair it, and start Pacemaker there.";
+            return cluster.cib().hasQuorum()
+                    ? "The cluster fences %s, and then starts its VMs elsewhere.".formatted(host)
+                    : "Without quorum it can't be fenced. Bring it back, and start Pacemaker there.";
+        }
+
+        /// Returns the advice for a lost host that can't be fenced.
+        public static String confirmation(NodeName host) {
+            return "Make sure that %s is off, then: systole fence confirm %s".formatted(host, host);
+        }
+    }
 }

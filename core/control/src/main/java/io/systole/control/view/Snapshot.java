@@ -48,6 +48,7 @@ public final class Snapshot {
     private final Function<Optional<Policy>, Policy> choice;
     private final DaemonReports reports;
     private final Map<List<String>, Optional<Fix>> cleanUps = new HashMap<>();
+    private boolean isSaved;
     private @Nullable Cib cib;
     private @Nullable Policy policy;
     private @Nullable Observation observation;
@@ -74,6 +75,7 @@ public final class Snapshot {
     public static Snapshot ofSaved(Cib cib, Instant present, Policy policy) {
         var saved = new Snapshot(cib.root(), cib.executionDate().orElse(present), _ -> policy);
         saved.cib = cib;
+        saved.isSaved = true;
         return saved;
     }
 
@@ -208,7 +210,10 @@ public final class Snapshot {
     }
 
     public Schedule schedule() {
-        return Scheduler.scheduleLive(cib(), now, policy());
+        // Only a saved CIB may have masked secrets.
+        return isSaved
+                ? Scheduler.schedule(cib(), now, policy())
+                : Scheduler.scheduleLive(cib(), now, policy());
     }
 
     /// Returns the clean-up of these resources, if it may be advised.

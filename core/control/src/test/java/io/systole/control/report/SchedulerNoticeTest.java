@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Documents;
-import io.systole.control.diagnosis.ClusterDiagnosis;
-import io.systole.control.diagnosis.DiagnosisContext;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.Drain;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.Assessment;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
@@ -18,7 +17,6 @@ import io.systole.model.Policy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,15 +56,7 @@ class SchedulerNoticeTest {
         var status = ClusterStatus.of(snapshot, ClusterView.of(snapshot), Map.of());
         assertTrue(status.protection().sentence().contains(words), status.protection().sentence());
         assertEquals(inForce, status.policy());
-        var findings =
-                ClusterDiagnosis.of(
-                        new DiagnosisContext(
-                                snapshot,
-                                status,
-                                List.of(),
-                                Optional.empty(),
-                                new Reported.Known<>(List.of()),
-                                Optional.empty()));
+        var findings = Assessment.of(ClusterView.of(snapshot)).findings();
         assertTrue(
                 findings.stream().anyMatch(it -> it.what().contains(words)), findings.toString());
     }

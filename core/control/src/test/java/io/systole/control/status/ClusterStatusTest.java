@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Documents;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.status.PlacedResource.State;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.model.Policy;
 import java.time.Instant;

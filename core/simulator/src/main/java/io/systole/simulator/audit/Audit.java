@@ -76,8 +76,7 @@ public record Audit(
 
     public static Audit of(Cib cib, Policy policy, Instant present, Workers workers) {
         var events = new EventSimulator(cib, present);
-        if (!events.canRecover(policy))
-            return new Audit(policy, List.of(), List.of(), List.of(), List.of());
+
         var ofHosts = new ArrayList<Supplier<List<EventImpact>>>();
         for (NodeName host : events.hosts(policy, /* inService= */ true))
             ofHosts.add(() -> impactsOf(host, events, policy));

@@ -1,7 +1,6 @@
 package io.systole.simulator.audit;
 
 import io.systole.cib.Cib;
-import io.systole.cib.status.ClusterShutdown;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -16,7 +15,6 @@ import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
-import io.systole.scheduler.storage.StorageOutage;
 import io.systole.simulator.CibPruner;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.TransitionForecast;
@@ -68,21 +66,6 @@ final class EventSimulator {
 
     private Baseline baseline(Policy policy) {
         return Objects.requireNonNull(baseline.get(policy));
-    }
-
-    /// Whether the cluster can recover anything. It can't in maintenance mode or a shutdown, or without storage, quorum or a fence device, and
-    /// each simulation would only show that again.
-    boolean canRecover(Policy policy) {
-        Observation state = baseline(policy).state();
-        return !state.isInMaintenanceMode()
-                && !ClusterShutdown.isInForce(cib.root())
-                && baseline(Policy.CONTINUITY).state().storageOutages().stream()
-                        .allMatch(it -> it.stage() == StorageOutage.Stage.ASKING)
-                && (cib.hasQuorum()
-                        || state.option("no-quorum-policy")
-                                .filter("ignore"::equalsIgnoreCase)
-                                .isPresent())
-                && (!state.isFencingEnabled() || state.configured().hasFenceDevice());
     }
 
     /// Returns the plan without an event.

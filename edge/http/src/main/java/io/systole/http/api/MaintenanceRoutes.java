@@ -8,7 +8,7 @@ import io.systole.control.execution.OperatedCluster;
 import io.systole.control.plan.RunPlan;
 import io.systole.control.report.RunCommandState;
 import io.systole.control.request.UndrainHosts;
-import io.systole.control.text.MaintenanceText;
+import io.systole.control.status.MaintenanceAdvice;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.MaintenanceRun.State;
@@ -98,7 +98,7 @@ record MaintenanceRoutes(
                     List.copyOf(hosts),
                     options.reboots(),
                     MaintenanceRun.isInterrupted(cluster),
-                    MaintenanceText.next(cluster),
+                    MaintenanceAdvice.next(cluster),
                     options.resumeCommand());
         }
 

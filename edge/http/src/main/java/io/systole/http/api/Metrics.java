@@ -1,10 +1,10 @@
 package io.systole.http.api;
 
 import io.systole.control.load.HostLoad;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
+import io.systole.control.risk.Protection.Level;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
-import io.systole.control.status.Protection.Level;
 import io.systole.control.trace.Downtime;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.http.feed.EventCounts;
@@ -31,12 +31,15 @@ final class Metrics {
         metrics.addCounts(feed.counts());
         metrics.add(
                 "protected",
-                "1 if all VMs run and the cluster can lose any one host",
+                "1 if all VMs run, any one host can be lost, and there is no other danger",
                 number(status.protection().level() == Level.PROTECTED));
         metrics.add(
                 "protection_unknowns",
                 "What could not be found out about that",
                 status.protection().unknown().size());
+        metrics.describe(
+                "risk", "1 for the kind of risk that keeps the cluster from being protected");
+        status.protection().risk().ifPresent(it -> metrics.sample("risk", "risk", it, 1));
         metrics.add("quorum", "1 if the cluster has quorum", number(status.quorum()));
         metrics.add("settled", "1 if nothing is under way", number(status.settled()));
         metrics.add(

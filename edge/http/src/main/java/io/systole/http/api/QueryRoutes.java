@@ -2,8 +2,6 @@ package io.systole.http.api;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
-import io.systole.control.diagnosis.ClusterDiagnosis;
-import io.systole.control.diagnosis.Finding;
 import io.systole.control.edit.Drain;
 import io.systole.control.output.WhyReport;
 import io.systole.control.preview.PlanReport;
@@ -16,6 +14,9 @@ import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.ReportAttributes;
 import io.systole.control.report.VmFinding;
 import io.systole.control.request.Request;
+import io.systole.control.risk.Assessment;
+import io.systole.control.risk.Finding;
+import io.systole.control.risk.Protection;
 import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.http.feed.FeedSnapshot;
@@ -40,7 +41,7 @@ record QueryRoutes(
     static final int REPETITIONS_A_MINUTE = 20;
 
     /// @param findings the worst first
-    public record Findings(List<Finding.Data> findings) {}
+    public record Findings(List<Finding.Data> findings, Protection protection) {}
 
     /// The response of `/v1/checks`: the components of [HostPrechecks], and the hosts' load reports.
     public record Checks(
@@ -124,14 +125,14 @@ record QueryRoutes(
         FeedSnapshot now = feed.latest();
         // The number of the latest batch of events is in the key, so each event renews the
         // findings.
-        return questions.cached(
-                now.document(),
-                "doctor " + now.batch(),
-                () ->
-                        new Findings(
-                                ClusterDiagnosis.of(cluster, now.snapshot(), now.status()).stream()
-                                        .map(Finding::data)
-                                        .toList()));
+        return questions.cached(now.document(), "doctor " + now.batch(), () -> findings(now));
+    }
+
+    private Findings findings(FeedSnapshot now) {
+        var assessment = Assessment.thorough(now.view(), now.status(), cluster);
+        return new Findings(
+                assessment.findings().stream().map(Finding::data).toList(),
+                assessment.protection());
     }
 
     private Data<Checks> checks(ApiRequest call) throws InterruptedException {

@@ -2,7 +2,7 @@ package io.systole.http.api;
 
 import io.systole.control.edit.Dependencies;
 import io.systole.control.quorum.Votes;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.feed.ClusterFeed;

@@ -9,7 +9,7 @@ import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
 import io.systole.control.report.TaskFailure;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.view.ClusterView;
@@ -256,8 +256,8 @@ public final class ClusterFeed implements AutoCloseable {
         return FeedSnapshot.of(
                 snapshot,
                 view,
-                ClusterStatus.of(snapshot, view, progress.orElse(Map.of()))
-                        .with(leftovers, progress),
+                ClusterStatus.of(
+                        snapshot, view, progress, leftovers, /* earlier= */ Optional.empty()),
                 name);
     }
 

@@ -1,7 +1,7 @@
 package io.systole.http.feed;
 
 import io.systole.cib.document.Element;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.http.json.Json;

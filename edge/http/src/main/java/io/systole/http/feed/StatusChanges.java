@@ -1,6 +1,6 @@
 package io.systole.http.feed;
 
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
 import java.util.ArrayList;

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.diagnosis.ClusterDiagnosis;
-import io.systole.control.diagnosis.DiagnosisContext;
 import io.systole.control.output.AnsiColors;
 import io.systole.control.output.StatusTable;
 import io.systole.control.report.DaemonReports;
@@ -16,7 +14,8 @@ import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.report.TaskStatus;
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.Assessment;
+import io.systole.control.risk.ClusterStatus;
 import io.systole.control.text.Display;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
@@ -162,16 +161,9 @@ class FailingTasksTest {
         var status = ClusterStatus.of(snapshot, view, Map.of());
         String text = StatusTable.of(status, view, AnsiColors.NONE, Display.PORTABLE);
         assertTrue(text.contains("systoled on kvm1: The disk is full. See df."), text);
-        var examined =
-                new DiagnosisContext(
-                        snapshot,
-                        status,
-                        List.of(),
-                        Optional.empty(),
-                        new Reported.Known<>(List.of()),
-                        Optional.empty());
+
         assertTrue(
-                ClusterDiagnosis.of(examined).stream()
+                Assessment.of(view).findings().stream()
                         .map(it -> it.what() + " " + it.why())
                         .anyMatch("systoled on kvm1: The disk is full. See df."::equals));
     }

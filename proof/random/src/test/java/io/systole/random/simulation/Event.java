@@ -74,6 +74,8 @@ record Event(Kind kind, List<String> arguments) {
         OLD_PROCESSOR,
         /// Time passes until each VM has left its drained host, if it can.
         EXPECT_DRAINS,
+        /// `status`, `doctor`, `audit` and `wait` must not contradict each other.
+        COMPARE_VERDICTS,
         /// `RESOURCE`: it runs, but its monitors fail until it is restarted.
         SICKEN,
         /// `RESOURCE TIMEOUTS`: so many monitors of the healthy resource time out; with 0, one says "not running".

@@ -48,6 +48,7 @@ record EventPlayer(
                     EXPECT_CONTROL,
                     EXPECT_SERVICE,
                     EXPECT_DRAINS,
+                    COMPARE_VERDICTS,
                     EXPECT_RETURN,
                     RECOVER,
                     TRY_LOSS,

@@ -312,6 +312,7 @@ final class JudgedCluster {
                 status.recover();
                 if (isSettled()) power.atRest();
             }
+            case COMPARE_VERDICTS -> status.compareVerdicts();
             case TRY_LOSS -> status.tryLoss(event.host(0));
             case TRY_SHUTDOWN -> {
                 player.drain(event.host(0));

@@ -30,6 +30,9 @@ final class RandomSimulation {
     /// The status is judged in one of so many states of rest.
     private static final int SAMPLE = 4;
 
+    /// The verdicts of all commands are compared in one of so many states of rest.
+    private static final int VERDICTS = Integer.getInteger("systole.simulation.verdicts", 50);
+
     /// A host joins in one of so many steps during a migration away from the DC.
     private static final int JOINS = 8;
 
@@ -64,6 +67,7 @@ final class RandomSimulation {
     private final Random random;
     private final Random samples;
     private final Random joins;
+    private final Random verdicts;
 
     /// Present if the hosts report their facts.
     private final Optional<Random> defects;
@@ -93,6 +97,7 @@ final class RandomSimulation {
         random = new Random(seed);
         samples = new Random(seed);
         joins = new Random(~seed);
+        verdicts = new Random(seed + 5);
         judged = new JudgedCluster(new MigratableCluster(random).document(), seed, this::fault);
         cluster = judged.cluster();
         layout = judged.layout();
@@ -141,6 +146,7 @@ final class RandomSimulation {
             switch (judged.step()) {
                 case AT_REST -> {
                     if (samples.nextInt(SAMPLE) == 0) judged.judgeAtRest();
+                    if (verdicts.nextInt(VERDICTS) == 0) judged.apply(Kind.COMPARE_VERDICTS);
                     defects.ifPresent(this::changeDefinition);
                     services.ifPresent(it ->
                             judged.apply(

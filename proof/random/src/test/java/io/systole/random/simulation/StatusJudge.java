@@ -1,9 +1,9 @@
 package io.systole.random.simulation;
 
-import io.systole.control.status.ClusterStatus;
+import io.systole.control.risk.ClusterStatus;
+import io.systole.control.risk.Protection;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
-import io.systole.control.status.Protection;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.InstanceName;
@@ -11,6 +11,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.random.VerdictJudge;
 import io.systole.scheduler.explain.ResourceChange.Verb;
 import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.simulated.SimulatedCluster;
@@ -49,6 +50,11 @@ final class StatusJudge {
     void atRest() {
         for (PlacedResource resource : status().resources())
             checkAtRest(resource.id(), resource.state(), resource.hosts());
+    }
+
+    /// An audit costs dozens of plans, so a walk asks for this only now and then.
+    void compareVerdicts() {
+        VerdictJudge.contradictions(snapshot(), cluster).forEach(broken);
     }
 
     void checkAtRest(String resource, PlacedResource.State state, List<NodeName> hosts) {
