@@ -176,8 +176,8 @@ final class Daemon {
     /// maintenance run, and removes the location rules and notes of finished requests.
     private PeriodicTask requestTask(LiveCluster cluster) {
         String recovery = "Operator requests continue.";
-        var driver =
-                new RequestDriver(cluster, thisHost::isDc, clock, tasks.task("requests", recovery));
+        var status = tasks.task("requests", recovery);
+        var driver = new RequestDriver(cluster, thisHost::isDc, clock, status);
         var changes = new Semaphore(0);
         cluster.watch(_ -> changes.release());
         Pause untilChange =
@@ -192,7 +192,16 @@ final class Daemon {
                 tasks.task("requests", recovery),
                 "Operator requests do not continue",
                 () -> {
-                    if (checkConnection(cluster)) driver.step();
+                    if (!checkConnection(cluster)) return;
+                    try {
+                        if (thisHost.isDc(cluster.document())) cluster.completeChange();
+                        driver.step();
+                    } catch (ToolException problem) {
+                        status.failed(
+                                "An interrupted change of the hosts' attributes can't be completed (%s)."
+                                        .formatted(problem.getMessage()),
+                                "It will be retried.");
+                    }
                 });
     }
 

@@ -6,6 +6,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
 import io.systole.control.edit.CibValues;
+import io.systole.control.edit.NodeWriteLog;
 import io.systole.control.report.SchedulerNotice;
 import io.systole.control.report.SchedulerNotice.Kind;
 import io.systole.model.LenientParser;
@@ -42,6 +43,9 @@ import java.util.concurrent.TimeoutException;
 /// too long, Pacemaker's own (*stock*) scheduler decides. If that fails too, the result is an empty graph and a later
 /// retry.
 final class RequestHandler {
+    /// Long enough for `systoled` to complete the change of a command that was killed.
+    private static final Duration MAX_WRITE_WAIT = Duration.ofSeconds(10);
+
     /// The time until the next attempt if no scheduler has made a decision.
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
 
@@ -92,6 +96,9 @@ final class RequestHandler {
     private final ErasedAttributes erasures = new ErasedAttributes();
     private final NodeAttributes attributes;
 
+    /// Present while the CIB has a [NodeWriteLog].
+    private Optional<Instant> endOfWriteWait = Optional.empty();
+
     /// The latest calculation. It keeps running after a timeout, and Pacemaker's own scheduler decides until it has ended.
     private Future<?> calculation = CompletableFuture.completedFuture("none yet");
 
@@ -117,11 +124,23 @@ final class RequestHandler {
     }
 
     /// Returns the decision for a request. It is an empty graph for as long as [AbsentControllers] or [ErasedAttributes]
-    /// shows that the CIB is temporarily misleading.
-    DaemonDecision decide(SchedulerRequest request) {
+    /// shows that the CIB is temporarily misleading, and while a [NodeWriteLog] is being carried out.
+    DaemonDecision decide(SchedulerRequest received) {
         transition++;
         Instant now = clock.instant();
-        Element document = request.document();
+        Element document = NodeWriteLog.applied(received.document());
+        SchedulerRequest request = received.with(document);
+        // The remaining writes would abort a transition, and under Pacemaker's rules that can
+        // restart a migrating VM.
+        endOfWriteWait =
+                NodeWriteLog.of(received.document())
+                        .map(_ -> endOfWriteWait.orElse(now.plus(MAX_WRITE_WAIT)));
+        if (endOfWriteWait.filter(now::isBefore).isPresent())
+            return waiting(
+                    "The hosts' attributes are being changed. Nothing is decided until that is done, for 10 s at most.",
+                    document,
+                    now,
+                    endOfWriteWait.orElseThrow());
         List<Problem> refusals = CibReader.refusals(document, "the CIB");
 
         Optional<String> awaited = absences.awaited(document, now);
@@ -130,7 +149,8 @@ final class RequestHandler {
                     "The controller of %s has died. Nothing is decided until it is back, for 30 s at most."
                             .formatted(awaited.get()),
                     document,
-                    now);
+                    now,
+                    now.plus(QUICK_RECHECK));
         var erased = erasures.awaited(document, now);
         if (erased.isPresent()) {
             attributes.refresh();
@@ -138,7 +158,8 @@ final class RequestHandler {
                     "The attributes of %s are missing from the CIB. Nothing is decided until they are written again, for 10 s at most."
                             .formatted(erased.get()),
                     document,
-                    now);
+                    now,
+                    now.plus(QUICK_RECHECK));
         }
         if (!refusals.isEmpty())
             return fromStockGraph(
@@ -344,18 +365,18 @@ final class RequestHandler {
     }
 
     /// Logs why nothing is decided yet, and returns an empty graph that asks for a new request in 2 s.
-    private DaemonDecision waiting(String why, Element document, Instant now) {
+    private DaemonDecision waiting(String why, Element document, Instant now, Instant until) {
         log.notice(why);
         return new DaemonDecision(
                 transition,
-                emptyGraph(now.plus(QUICK_RECHECK)),
+                emptyGraph(until),
                 now,
                 InputSeries.INPUT,
                 inputsToKeep(InputSeries.INPUT, document),
                 /* summary= */ List.of(),
                 /* atRest= */ Optional.empty(),
                 /* notice= */ Optional.empty(),
-                /* askAgain= */ Optional.of(now.plus(QUICK_RECHECK)));
+                /* askAgain= */ Optional.of(until));
     }
 
     /// Returns an empty graph after a failure, which asks for a new request after [#RETRY_PAUSE].

@@ -17,7 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,6 +37,9 @@ abstract class RunningDaemon {
 
     /// What the controller is found doing before it is idle.
     final Queue<String> states = new LinkedBlockingQueue<>();
+
+    /// How far the daemon's clock is ahead.
+    volatile Duration skipped = Duration.ZERO;
 
     private Optional<SchedulerDaemon> running = Optional.empty();
     private Optional<Thread> serving = Optional.empty();
@@ -89,7 +92,7 @@ abstract class RunningDaemon {
                 new SchedulerDaemon(
                         settings,
                         log,
-                        InstantSource.system(),
+                        () -> Instant.now().plus(skipped),
                         scheduling,
                         recorded,
                         new PacemakerTools(this::tool));

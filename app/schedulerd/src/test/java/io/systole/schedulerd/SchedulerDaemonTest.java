@@ -10,6 +10,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
+import io.systole.control.edit.NodeWriteLog;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.scheduler.LiveScheduler;
@@ -107,6 +108,20 @@ class SchedulerDaemonTest extends RunningDaemon {
         }
         end();
         assertTrue(log().contains("Nothing is decided"), log());
+    }
+
+    @Test
+    void aHalfWrittenDrainIsAwaitedForTenSecondsAndThenPlannedAsAWhole() throws Exception {
+        Element logged =
+                NodeWriteLog.logged(founding("pacemaker"), drained("pacemaker"), "killed")
+                        .orElseThrow();
+        try (var controller = start()) {
+            assertEquals(List.of(), operations(controller.ask(logged)));
+            skipped = Duration.ofSeconds(10);
+            assertTrue(operations(controller.ask(logged)).contains("domU1_migrate_to_0"));
+            controller.ask(founding("pacemaker"));
+            assertEquals(List.of(), operations(controller.ask(logged)), "the next one, too");
+        }
     }
 
     /// Otherwise the next coordinator would have its host fenced, with all that runs well there.

@@ -8,6 +8,7 @@ import java.util.Optional;
 /// @param concurrentFencingBuiltIn whether this is a 2.x built with `default-concurrent-fencing`; the CIB doesn't show that
 public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn) {
     private static final Version V2_1_5 = Version.parse("2.1.5");
+    private static final Version V2_1_7 = Version.parse("2.1.7");
     private static final Version V2_1_8 = Version.parse("2.1.8");
     private static final Version V3 = Version.parse("3");
     private static final Version V3_0_1 = Version.parse("3.0.1");
@@ -59,6 +60,11 @@ public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn
     /// replaces it.
     public boolean recordsMigrationsSeparately() {
         return !release.below(V2_1_5);
+    }
+
+    /// Whether the DC calls an election after `cibadmin` has patched the `nodes` section.
+    public boolean electsAfterPatchOfNodes() {
+        return !release.below(V2_1_7);
     }
 
     /// Whether parameter digests use the XML escaping of releases up to 2.1.7.

@@ -8,6 +8,7 @@ import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.cli.command.Failure;
+import io.systole.control.edit.NodeWriteLog;
 import io.systole.model.Limits;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -39,7 +40,10 @@ public final class CibFiles {
         var limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
         try {
             var text = find(name, limits, notes);
-            return new Document(name, text.name(), CibReader.fromTree(parse(text, limits, notes)));
+            return new Document(
+                    name,
+                    text.name(),
+                    CibReader.fromTree(NodeWriteLog.applied(parse(text, limits, notes))));
         } catch (InvalidPathException _) {
             throw new Failure(Failure.NO_INPUT, name + ": this is not a valid file name");
         } catch (OutOfMemoryError _) {

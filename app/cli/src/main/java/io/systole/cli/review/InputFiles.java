@@ -9,6 +9,7 @@ import io.systole.cli.files.CibFileSearch;
 import io.systole.cli.files.CibFiles;
 import io.systole.cli.files.SearchResult;
 import io.systole.control.edit.CibValues;
+import io.systole.control.edit.NodeWriteLog;
 import io.systole.control.review.SavedInput;
 import io.systole.model.Limits;
 import io.systole.model.NaturalOrder;
@@ -272,7 +273,9 @@ final class InputFiles {
 
     private Read<Element> parsed(SearchResult.Text text) {
         try {
-            return Read.of(CibFiles.parse(text, limits, new PrintWriter(Writer.nullWriter())));
+            return Read.of(
+                    NodeWriteLog.applied(
+                            CibFiles.parse(text, limits, new PrintWriter(Writer.nullWriter()))));
         } catch (Failure refused) {
             return new Read<>(
                     Optional.empty(),

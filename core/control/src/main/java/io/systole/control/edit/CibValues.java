@@ -55,7 +55,9 @@ public final class CibValues {
                 options ->
                         TreeEdit.child(
                                 options,
-                                block -> block.is("cluster_property_set"),
+                                block ->
+                                        block.is("cluster_property_set")
+                                                && block.attribute("id-ref").isEmpty(),
                                 Element.of("cluster_property_set", "id", "cib-bootstrap-options"),
                                 block -> TreeEdit.pair(block, name, value)));
     }
@@ -229,26 +231,17 @@ public final class CibValues {
                 .findFirst();
     }
 
+    /// Adds the entry of a remote node, which has none until it gets a permanent attribute.
+    static Element withNodeEntry(Element document, NodeName host) {
+        if (node(document, host).isPresent() || !isRemote(document, host)) return document;
+        var entry = Element.of("node", "id", host.value(), "uname", host.value(), "type", "remote");
+        return changingSection(document, "nodes", it -> it.adding(entry));
+    }
+
     public static Element withAttribute(
             Element document, NodeName host, String name, String value) {
-        // A remote node has an entry only once it has a permanent attribute.
-        Element withNodeEntry =
-                node(document, host).isPresent() || !isRemote(document, host)
-                        ? document
-                        : changingSection(
-                                document,
-                                "nodes",
-                                it ->
-                                        it.adding(
-                                                Element.of(
-                                                                "node",
-                                                                "id",
-                                                                host.value(),
-                                                                "uname",
-                                                                host.value())
-                                                        .with("type", "remote")));
         return changingNode(
-                withNodeEntry,
+                withNodeEntry(document, host),
                 host,
                 node ->
                         TreeEdit.child(

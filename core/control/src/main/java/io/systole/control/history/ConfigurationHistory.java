@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
 import io.systole.control.edit.CibValues;
 import io.systole.control.edit.ConfigurationDifference;
+import io.systole.control.edit.NodeWriteLog;
 import io.systole.control.secret.Disclosure;
 import io.systole.control.workflow.TemporaryEntries;
 import java.io.IOException;
@@ -99,13 +100,27 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
             // if this CIB has the same configuration, or if it is patched.
             if (!isChange || entry.update().patch().isPresent()) noteAuthor(document);
             if (isChange) add(entry.at(), document);
+            else if (NodeWriteLog.isAnticipatedIn(documents.getLast())) renumber(document);
+        }
+
+        /// A change that takes several writes has the number of its last one.
+        private void renumber(Element document) {
+            Change last = changes.removeLast();
+            changes.add(
+                    new Change(
+                            number(document), last.at(), last.by(), last.changes(), last.edits()));
+            documents.set(documents.size() - 1, document);
+        }
+
+        private static String number(Element document) {
+            CibVersion version = CibVersion.of(document);
+            return version.adminEpoch() + "." + version.epoch();
         }
 
         private void add(Instant at, Element document) {
-            CibVersion version = CibVersion.of(document);
             changes.add(
                     new Change(
-                            version.adminEpoch() + "." + version.epoch(),
+                            number(document),
                             at,
                             /* by= */ Optional.empty(),
                             changes.isEmpty()

@@ -5,6 +5,7 @@ import io.systole.cib.patch.CibVersion;
 import io.systole.cib.patch.Patch;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.edit.NodeWriteLog;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.JournalEntry;
 import io.systole.control.history.PastCibs;
@@ -149,7 +150,10 @@ public final class JournalReader implements PastCibs {
                                 ? Optional.of(new CibUpdate(written, Optional.empty()))
                                 : document.flatMap(it -> patched(it, written));
                 document = update.map(CibUpdate::document);
-                update.ifPresent(it -> reader.accept(new JournalEntry(frame.at(), it)));
+                update.map(it ->
+                                new CibUpdate(
+                                        NodeWriteLog.appliedAndMarked(it.document()), it.patch()))
+                        .ifPresent(it -> reader.accept(new JournalEntry(frame.at(), it)));
             }
         } catch (DataFormatException broken) {
             throw new IOException(file + " can't be decompressed", broken);

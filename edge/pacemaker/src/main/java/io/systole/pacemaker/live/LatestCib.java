@@ -1,6 +1,7 @@
 package io.systole.pacemaker.live;
 
 import io.systole.cib.document.Element;
+import io.systole.control.edit.NodeWriteLog;
 import io.systole.pacemaker.tools.HostSlowness;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.tools.Wait;
@@ -14,10 +15,17 @@ import org.jspecify.annotations.Nullable;
 /// Holds the newest CIB of a [LiveCluster], and lets threads wait for one that meets a condition.
 final class LatestCib {
     private @Nullable Element document;
+    private @Nullable Element applied;
 
     synchronized void set(Element newest) {
         document = newest;
+        applied = NodeWriteLog.applied(newest);
         notifyAll();
+    }
+
+    /// Returns the CIB with its [NodeWriteLog] applied. All other methods return it as it is stored.
+    synchronized Optional<Element> applied() {
+        return Optional.ofNullable(applied);
     }
 
     synchronized Optional<Element> get() {

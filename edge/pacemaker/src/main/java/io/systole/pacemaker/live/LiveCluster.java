@@ -2,7 +2,6 @@ package io.systole.pacemaker.live;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
-import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.Cluster;
 import io.systole.control.ClusterReply;
@@ -26,7 +25,6 @@ import io.systole.pacemaker.tools.CorosyncVotes;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
-import io.systole.pacemaker.tools.ToolException.Reason;
 import io.systole.pacemaker.watch.CibWatch;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,11 +54,10 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     /// How long [#confirmState] waits for this host's copy to reach the cluster's version.
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofMillis(200);
 
-    /// How often a change is tried. Each status update raises the CIB's version, and so invalidates a patch.
-    private static final int ATTEMPTS = 20;
-
     private final LatestCib latest = new LatestCib();
     private final PacemakerTools tools = new PacemakerTools(Programs.ofThisHost());
+    private final ConfigurationWriter writer =
+            new ConfigurationWriter(tools, latest, ARRIVAL_TIMEOUT);
     private final ReportReader reader = new ReportReader(tools, InstantSource.system());
 
     /// Calls the listeners. They may be slow or change the cluster, so the watch's thread does not wait for them.
@@ -112,8 +109,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     private void updated(CibUpdate update) {
         recorder.accept(update);
         latest.set(update.document());
-        listenerExecutor.execute(
-                () -> listeners.forEach(listener -> listener.accept(update.document())));
+        Element document = document();
+        listenerExecutor.execute(() -> listeners.forEach(listener -> listener.accept(document)));
     }
 
     /// Returns why the CIB may be out of date, or empty if there is no problem.
@@ -128,7 +125,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public Element document() {
-        return latest.get().orElseThrow();
+        return latest.applied().orElseThrow();
     }
 
     @Override
@@ -138,63 +135,19 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public ClusterReply change(Element basis, Element changed) {
-        return change(basis, changed, /* user= */ Optional.empty());
+        guard.run();
+        return writer.write(basis, changed, /* user= */ Optional.empty());
     }
 
     @Override
     public ClusterReply change(Element basis, Element changed, String user) {
-        return change(basis, changed, Optional.of(user));
-    }
-
-    /// Writes the changed configuration as a patch against the DC's version of the CIB, and returns once the change is
-    /// visible in [#document]. It tries again after a change of the status, but refuses if the configuration is no longer
-    /// that of `basis`.
-    private ClusterReply change(Element basis, Element changed, Optional<String> user) {
         guard.run();
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Element now = document();
-            if (!CibValues.hasSameConfiguration(basis, now)) return new ClusterReply.Outdated();
-            if (CibValues.hasSameConfiguration(now, changed)) return ClusterReply.accepted();
-            CibVersion localVersion = CibVersion.of(now);
-            CibVersion dcVersion = tools.versionForPatch(now);
-            // `next()` resets the update count, so these comparisons see only the epochs, which
-            // change with the configuration.
-            if (dcVersion.next().compareTo(localVersion.next()) < 0)
-                return new ClusterReply.Refused(
-                        "this host has a later CIB (%s) than the DC (%s); if that stays so, restart Pacemaker here"
-                                .formatted(localVersion, dcVersion));
-            // The DC has a newer configuration. Wait until it arrives here.
-            if (dcVersion.next().compareTo(localVersion.next()) > 0) {
-                latest.await(
-                        it -> CibVersion.of(it).compareTo(localVersion.next()) >= 0,
-                        ARRIVAL_TIMEOUT);
-                continue;
-            }
-            try {
-                tools.change(
-                        dcVersion.applyTo(configurationOnly(now, now)),
-                        dcVersion.next().applyTo(configurationOnly(now, changed)),
-                        user);
-                latest.await(
-                        it -> CibVersion.of(it).compareTo(dcVersion.next()) >= 0, ARRIVAL_TIMEOUT);
-                return ClusterReply.accepted();
-            } catch (ToolException problem) {
-                // OUTDATED: the CIB has changed since its version was read, so the patch is made
-                // again.
-                if (problem.reason() != Reason.OUTDATED)
-                    return new ClusterReply.Refused(
-                            Secrets.of(now, changed)
-                                    .maskedIn(String.valueOf(problem.getMessage())));
-                latest.await(it -> !CibVersion.of(it).equals(localVersion), ARRIVAL_TIMEOUT);
-            }
-        }
-        return new ClusterReply.Refused("the cluster is too busy, try again");
+        return writer.write(basis, changed, Optional.of(user));
     }
 
-    /// Returns the root of `document` with the configuration of `configured`. The status is left out, because only
-    /// Pacemaker may write it.
-    private static Element configurationOnly(Element document, Element configured) {
-        return document.withChildren(configured.children("configuration").toList());
+    /// Waits for a change that is being written, and completes it if its writer has been killed.
+    public void completeChange() throws ToolException {
+        writer.awaitEndOfLog();
     }
 
     @Override

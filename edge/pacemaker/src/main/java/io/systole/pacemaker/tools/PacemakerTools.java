@@ -5,6 +5,8 @@ import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.edit.CibValues;
+import io.systole.control.edit.NodeAttributeWrite;
+import io.systole.control.edit.NodeWriteLog;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.ReportType;
@@ -35,6 +37,7 @@ public final class PacemakerTools {
     private static final int OK = 0;
     private static final int ERROR = 1;
     private static final int INSUFFICIENT_PRIVILEGES = 4;
+    private static final int USAGE = 64;
     private static final int INVALID_CONFIGURATION = 78;
     private static final int NOT_CONNECTED = 102;
     private static final int OLD = 103;
@@ -250,7 +253,7 @@ public final class PacemakerTools {
 
     /// Returns the whole CIB, with its status.
     public Element document() throws ToolException {
-        return xml("cibadmin", "--query");
+        return NodeWriteLog.applied(xml("cibadmin", "--query"));
     }
 
     /// Deletes the history of a resource, so that it is probed again on all hosts. Nothing is interrupted.
@@ -342,6 +345,22 @@ public final class PacemakerTools {
         }
     }
 
+    /// Changes a permanent attribute of a host, without an election, and whatever the CIB's version is.
+    public void write(NodeAttributeWrite write) throws ToolException {
+        var command =
+                new ArrayList<>(
+                        List.of(
+                                "crm_attribute",
+                                "--type=nodes",
+                                "--node=" + write.host().value(),
+                                "--set-name=" + write.setId(),
+                                "--id=" + write.id(),
+                                "--name=" + write.name(),
+                                write.value().map("--update="::concat).orElse("--delete")));
+        if (write.setType().equals("utilization")) command.add("--utilization");
+        runChange(command.toArray(String[]::new));
+    }
+
     private Element xml(String... command) throws ToolException {
         return parse(command[0], run(command));
     }
@@ -378,10 +397,14 @@ public final class PacemakerTools {
     /// Runs a tool to its end, and returns the result without checking the exit code.
     private Result runUnchecked(String... command) throws ToolException {
         Result result = programs.runPatiently(LIMIT, List.of(command));
+        if (!command[0].equals("cibadmin")) return result;
+        // Pacemaker 3 has deprecated these options, so a later release may refuse them.
+        var current = new ArrayList<>(List.of(command));
+        if (result.exitCode() == USAGE && current.removeAll(List.of("--local", "--sync-call")))
+            return runUnchecked(current.toArray(String[]::new));
         // Until 3.0.1, cibadmin exits with ERROR when the CIB manager needed a new copy of the CIB.
         // A retry is safe: a patch names its version, so none applies twice.
-        boolean isRetryable = command[0].equals("cibadmin") && result.exitCode() == ERROR;
-        return isRetryable ? programs.runPatiently(LIMIT, List.of(command)) : result;
+        return result.exitCode() == ERROR ? programs.runPatiently(LIMIT, List.of(command)) : result;
     }
 
     private static Result requireSuccess(Result result, String... command) throws ToolException {

@@ -26,6 +26,10 @@ public record SchedulerRequest(
         Element document) {
     private static final String CALCULATE = "pe_calc";
 
+    public SchedulerRequest with(Element other) {
+        return new SchedulerRequest(task, type, reference, version, sender, other);
+    }
+
     /// The result of parsing a message.
     public sealed interface Reading {
         record Asked(SchedulerRequest question) implements Reading {}
