@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /// Writes the configuration of a real cluster: by a patch that names the CIB's version, and the hosts' attributes through a
 /// [NodeWriteLog]. There is one log at a time, and other writers wait for its end.
@@ -36,7 +37,7 @@ record ConfigurationWriter(PacemakerTools tools, LatestCib latest, Duration time
         String owner = UUID.randomUUID().toString();
         try {
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-                Element now = awaitEndOfLog();
+                Element now = awaitEndOfLog(_ -> true);
                 if (!CibValues.hasSameConfiguration(basis, now)) return new ClusterReply.Outdated();
                 Element target =
                         avoidsElection(now)
@@ -55,7 +56,9 @@ record ConfigurationWriter(PacemakerTools tools, LatestCib latest, Duration time
     }
 
     /// Returns the CIB once it has no log. If the log's owner makes no progress, this takes the log over and carries it out.
-    Element awaitEndOfLog() throws ToolException {
+    ///
+    /// @param mayTakeOver if it is false for the CIB at that time, that CIB is returned with its log
+    Element awaitEndOfLog(Predicate<Element> mayTakeOver) throws ToolException {
         int takeovers = 0;
         while (takeovers < ATTEMPTS && !Thread.currentThread().isInterrupted()) {
             Element seen = stored();
@@ -67,6 +70,7 @@ record ConfigurationWriter(PacemakerTools tools, LatestCib latest, Duration time
                     timeout.multipliedBy(HostSlowness.now().factor()));
             Element now = stored();
             if (!isAt(now, log.get(), open)) continue;
+            if (!mayTakeOver.test(NodeWriteLog.applied(now))) return now;
             takeovers++;
             var own = new NodeWriteLog(UUID.randomUUID().toString(), open);
             if (patch(now, own.in(now), Optional.empty())) carryOut(own, Optional.empty());

@@ -19,8 +19,11 @@ import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
 import io.systole.control.report.RunCommandState;
+import io.systole.control.view.Snapshot;
+import io.systole.control.view.UnfinishedMigrations;
 import io.systole.control.workflow.ShutdownSteps;
 import io.systole.model.NodeName;
+import io.systole.model.Policy;
 import io.systole.pacemaker.tools.CorosyncVotes;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
@@ -145,9 +148,12 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         return writer.write(basis, changed, Optional.of(user));
     }
 
-    /// Waits for a change that is being written, and completes it if its writer has been killed.
+    /// Waits for a change that is being written, and completes it if its writer has been killed, unless that would break a migration.
     public void completeChange() throws ToolException {
-        writer.awaitEndOfLog();
+        writer.awaitEndOfLog(document -> {
+            var now = new Snapshot(document, Instant.now(), it -> it.orElse(Policy.PACEMAKER));
+            return new UnfinishedMigrations(now).endangers(document).isEmpty();
+        });
     }
 
     @Override

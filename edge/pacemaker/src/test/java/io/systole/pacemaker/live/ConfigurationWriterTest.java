@@ -103,9 +103,10 @@ class ConfigurationWriterTest {
     void aKilledChangeIsCompletedEvenIfItsSuccessorIsKilledToo(int writes) throws ToolException {
         killAfter(writes);
         assertThrows(CancellationException.class, () -> write(this::drained));
+        assertEquals(cib.stored(), writer().awaitEndOfLog(_ -> false));
         killAfter(1);
-        assertThrows(CancellationException.class, writer()::awaitEndOfLog);
-        assertDrained(writer().awaitEndOfLog());
+        assertThrows(CancellationException.class, () -> writer().awaitEndOfLog(_ -> true));
+        assertDrained(writer().awaitEndOfLog(_ -> true));
         assertEquals(0, cib.elections);
     }
 
@@ -259,7 +260,7 @@ class ConfigurationWriterTest {
     void aMalformedLogIsRemoved(String log) throws ToolException {
         Element before = cib.stored();
         cib.store(CibValues.withOption(before, NodeWriteLog.OPTION, log));
-        assertTrue(CibValues.hasSameConfiguration(before, writer().awaitEndOfLog()));
+        assertTrue(CibValues.hasSameConfiguration(before, writer().awaitEndOfLog(_ -> true)));
     }
 
     @Test
