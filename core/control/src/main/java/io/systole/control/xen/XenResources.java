@@ -71,10 +71,6 @@ public final class XenResources {
         return List.copyOf(resources.keySet());
     }
 
-    public Map<String, String> parameters(String resource, NodeName host) {
-        return snapshot.observe().parameters(resource, host);
-    }
-
     boolean isMigrating(String resource) {
         return isMigrating(snapshot.document(), resource);
     }

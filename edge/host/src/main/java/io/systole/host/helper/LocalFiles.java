@@ -36,10 +36,6 @@ final class LocalFiles implements HostFiles {
         this.table = mounts.readTable();
     }
 
-    Path root() {
-        return root;
-    }
-
     /// @throws UncheckedIOException if that can't be found out
     @Override
     public boolean exists(String path) {
