@@ -2,6 +2,7 @@ package io.systole.model;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -12,16 +13,13 @@ public record GuestLimits(GuestKind kind, List<String> vms) {
     /// Groups the VMs by their hypervisor, and leaves out the hypervisors that lack no capability.
     public static List<GuestLimits> of(
             List<String> vms, Function<String, Optional<GuestKind>> kinds) {
-        return Stream.of(GuestKind.values())
-                .filter(kind -> Stream.of(GuestCapability.values()).anyMatch(kind::lacks))
-                .map(kind ->
-                        new GuestLimits(
-                                kind,
-                                vms.stream()
-                                        .filter(it -> kinds.apply(it).equals(Optional.of(kind)))
-                                        .toList()))
-                .filter(it -> !it.vms.isEmpty())
-                .toList();
+        var limits = new ArrayList<GuestLimits>();
+        for (GuestKind kind : GuestKind.values()) {
+            if (Stream.of(GuestCapability.values()).noneMatch(kind::lacks)) continue;
+            var own = vms.stream().filter(it -> kinds.apply(it).orElse(null) == kind).toList();
+            if (!own.isEmpty()) limits.add(new GuestLimits(kind, own));
+        }
+        return List.copyOf(limits);
     }
 
     public String sentence() {

@@ -1,7 +1,7 @@
 package io.systole.cib.config;
 
+import io.systole.cib.document.Attributed;
 import io.systole.cib.document.Element;
-import io.systole.model.AgentName;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
@@ -15,17 +15,10 @@ public final class RemoteNodes {
     /// Returns the remote nodes. Connections with the meta-attribute `internal_rsc` are skipped, because Pacemaker has
     /// generated them for guest nodes.
     public static List<NodeName> in(Element cib) {
-        return cib.children("configuration")
-                .flatMap(it -> it.children("resources"))
+        return cib.grandchildren("configuration", "resources")
                 .flatMap(it -> it.children().stream())
                 .flatMap(it -> it.is("group") ? it.children().stream() : Stream.of(it))
-                .filter(it ->
-                        it.is("primitive")
-                                && new AgentName(
-                                                it.attribute("class", ""),
-                                                it.attribute("provider", ""),
-                                                it.attribute("type", ""))
-                                        .isRemoteConnection())
+                .filter(it -> it.is("primitive") && Attributed.agentOf(it).isRemoteConnection())
                 .filter(it -> meta(it, "internal_rsc").isEmpty())
                 .map(it -> new NodeName(it.id()))
                 .toList();
@@ -44,8 +37,7 @@ public final class RemoteNodes {
 
     private static Optional<String> meta(Element primitive, String name) {
         return primitive
-                .children("meta_attributes")
-                .flatMap(it -> it.children("nvpair"))
+                .grandchildren("meta_attributes", "nvpair")
                 .filter(it -> it.attribute("name", "").equals(name))
                 .findFirst()
                 .flatMap(it -> it.attribute("value"));

@@ -41,8 +41,7 @@ public sealed interface ResourceDefinition extends Attributed {
             implements ResourceDefinition {
 
         public AgentName agent() {
-            return new AgentName(
-                    attribute("class", ""), attribute("provider", ""), attribute("type", ""));
+            return Attributed.agentOf(this);
         }
 
         /// Whether the resource sets this utilization attribute of the node on which it runs. The agent `NodeUtilization`

@@ -41,8 +41,6 @@ public enum Sbd {
     }
 
     private static Stream<Element> section(Element cib, String name) {
-        return cib.children("configuration")
-                .flatMap(it -> it.children(name))
-                .flatMap(Element::selfAndDescendants);
+        return cib.grandchildren("configuration", name).flatMap(Element::selfAndDescendants);
     }
 }

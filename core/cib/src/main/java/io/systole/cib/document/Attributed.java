@@ -1,5 +1,6 @@
 package io.systole.cib.document;
 
+import io.systole.model.AgentName;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,6 +16,12 @@ public interface Attributed {
     default String attribute(String name, String fallback) {
         String value = attributes().get(name);
         return value == null ? fallback : value;
+    }
+
+    /// Returns the agent that a `primitive` or an `lrm_resource` names.
+    static AgentName agentOf(Attributed it) {
+        return new AgentName(
+                it.attribute("class", ""), it.attribute("provider", ""), it.attribute("type", ""));
     }
 
     /// Returns false if the attribute is missing or not a truth value.

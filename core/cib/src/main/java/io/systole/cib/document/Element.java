@@ -96,6 +96,16 @@ public final class Element implements Attributed {
         return Optional.empty();
     }
 
+    /// Returns the elements of that name in all children called `childName`.
+    public Stream<Element> grandchildren(String childName, String elementName) {
+        return children(childName).flatMap(it -> it.children(elementName));
+    }
+
+    /// Returns the first element of that name in the first child called `childName`.
+    public Optional<Element> grandchild(String childName, String elementName) {
+        return child(childName).flatMap(it -> it.child(elementName));
+    }
+
     public String text() {
         return text;
     }
@@ -121,6 +131,11 @@ public final class Element implements Attributed {
     public void visit(Consumer<Element> visitor) {
         visitor.accept(this);
         for (Element child : children) child.visit(visitor);
+    }
+
+    /// Like [#visit], for the first child of that name, if there is one.
+    public void visitChild(String childName, Consumer<Element> visitor) {
+        child(childName).ifPresent(it -> it.visit(visitor));
     }
 
     public Element with(String attribute, String value) {

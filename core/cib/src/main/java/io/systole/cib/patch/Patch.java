@@ -27,15 +27,11 @@ public record Patch(CibVersion source, CibVersion target, Element diff) {
     /// Reads a patch. Empty if the element is not a patch, or has an unknown format.
     public static Optional<Patch> read(Element diff) {
         if (!diff.is("diff") || !diff.attribute("format", "").equals("2")) return Optional.empty();
-        Optional<Element> version = diff.child("version");
-        return version.flatMap(it -> it.child("source"))
-                .flatMap(source ->
-                        version.flatMap(it -> it.child("target"))
-                                .map(target ->
-                                        new Patch(
-                                                CibVersion.of(source),
-                                                CibVersion.of(target),
-                                                diff)));
+        var source = diff.grandchild("version", "source");
+        var target = diff.grandchild("version", "target");
+        if (source.isEmpty() || target.isEmpty()) return Optional.empty();
+        return Optional.of(
+                new Patch(CibVersion.of(source.get()), CibVersion.of(target.get()), diff));
     }
 
     /// Applies the patch to a CIB. Comparing the versions is up to the caller.

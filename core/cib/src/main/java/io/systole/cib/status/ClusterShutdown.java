@@ -72,12 +72,10 @@ public record ClusterShutdown(
         var notes = notes(document);
         if (notes.isEmpty()) return Optional.empty();
         var ran = new LinkedHashMap<NodeName, List<String>>();
-        notes.forEach((host, note) ->
-                ran.put(
-                        host,
-                        note.group("ran") == null
-                                ? List.of()
-                                : List.of(note.group("ran").split(","))));
+        for (var entry : notes.entrySet()) {
+            String names = entry.getValue().group("ran");
+            ran.put(entry.getKey(), names == null ? List.of() : List.of(names.split(",")));
+        }
         Matcher note = notes.firstEntry().getValue();
         Phase phase =
                 isInForce(document)
@@ -166,8 +164,7 @@ public record ClusterShutdown(
     private static SequencedMap<NodeName, Matcher> notes(Element document) {
         var notes = new LinkedHashMap<NodeName, Matcher>();
         for (Element node :
-                document.child("configuration")
-                        .flatMap(it -> it.child("nodes"))
+                document.grandchild("configuration", "nodes")
                         .map(Element::children)
                         .orElse(List.of()))
             values(node.children("instance_attributes"), ATTRIBUTE)
@@ -208,8 +205,7 @@ public record ClusterShutdown(
 
     /// Newer versions of Pacemaker write a time instead of `true`.
     private static Stream<Element> members(Element document) {
-        return document.children("status")
-                .flatMap(it -> it.children("node_state"))
+        return document.grandchildren("status", "node_state")
                 .filter(it -> it.attribute("in_ccm", "").matches("true|[1-9]\\d*"));
     }
 

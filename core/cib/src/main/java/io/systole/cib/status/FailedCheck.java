@@ -1,7 +1,6 @@
 package io.systole.cib.status;
 
 import io.systole.model.AnnotatedStepNumber;
-import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
@@ -78,7 +77,7 @@ public record FailedCheck(
                 entry.exitReason()
                         .orElse("")
                         .replaceFirst("^Monitor command .*? with output: ", "");
-        if (entry.status() == ExecutionStatus.TIMED_OUT.code()) output = "it has timed out";
+        if (entry.hasTimedOut()) output = "it has timed out";
         boolean hasRun = !output.startsWith(NOT_CHECKED);
         return Optional.of(
                 new FailedCheck(

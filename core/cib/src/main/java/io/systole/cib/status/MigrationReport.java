@@ -55,8 +55,7 @@ public sealed interface MigrationReport {
     /// Returns the reports of all hosts, by key.
     static Map<String, MigrationReport> all(Element document) {
         var reports = new LinkedHashMap<String, MigrationReport>();
-        document.children("status")
-                .flatMap(status -> status.children("node_state"))
+        document.grandchildren("status", "node_state")
                 .forEach(state -> in(state).forEach(it -> reports.put(it.key(), it)));
         return reports;
     }

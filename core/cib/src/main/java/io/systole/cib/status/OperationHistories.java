@@ -48,8 +48,7 @@ public final class OperationHistories {
     /// Reads only the histories of a CIB, which costs far less than reading all of it.
     public static OperationHistories of(Element document) {
         var nodes =
-                document.children("status")
-                        .flatMap(status -> status.children("node_state"))
+                document.grandchildren("status", "node_state")
                         .map(it ->
                                 new NodeState(
                                         it.attributes(),

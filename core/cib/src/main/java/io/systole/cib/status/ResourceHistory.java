@@ -81,7 +81,6 @@ public record ResourceHistory(Map<String, String> attributes, List<HistoryEntry>
     }
 
     public AgentName agent() {
-        return new AgentName(
-                attribute("class", ""), attribute("provider", ""), attribute("type", ""));
+        return Attributed.agentOf(this);
     }
 }

@@ -150,19 +150,12 @@ final class ClusterOptionValidator {
 
     static void check(Element root, PacemakerVersion pacemaker, ProblemCollector problems) {
         var spelling = new SpellingSuggestion(TYPES.keySet());
-        root.child("configuration")
-                .flatMap(it -> it.child("crm_config"))
-                .ifPresent(section ->
-                        section.visit(element -> {
-                            if (element.is("cluster_property_set"))
-                                problems.score(
-                                        Severity.WARNING,
-                                        element,
-                                        "score",
-                                        "The score is ignored.");
-                            if (element.is("nvpair"))
-                                checkOption(element, pacemaker, spelling, problems);
-                        }));
+        var section = root.grandchild("configuration", "crm_config");
+        for (Element element : section.stream().flatMap(Element::selfAndDescendants).toList()) {
+            if (element.is("cluster_property_set"))
+                problems.score(Severity.WARNING, element, "score", "The score is ignored.");
+            if (element.is("nvpair")) checkOption(element, pacemaker, spelling, problems);
+        }
     }
 
     private static void checkOption(
@@ -174,33 +167,31 @@ final class ClusterOptionValidator {
         var value = pair.attribute("value");
         // The value `#default` only unsets an option.
         if (name.isEmpty() || value.isEmpty() || value.get().equalsIgnoreCase("#default")) return;
-        pacemaker
-                .nameInsteadOf(name.get())
-                .ifPresent(old ->
-                        problems.warning(
-                                pair,
-                                "Pacemaker %s has no cluster option '%s'"
-                                        .formatted(pacemaker.release(), name.get()),
-                                IGNORED,
-                                "There its name is '%s'.".formatted(old)));
+        if (pacemaker.nameInsteadOf(name.get()).orElse(null) instanceof String old)
+            problems.warning(
+                    pair,
+                    "Pacemaker %s has no cluster option '%s'"
+                            .formatted(pacemaker.release(), name.get()),
+                    IGNORED,
+                    "There its name is '%s'.".formatted(old));
         // Old schemas spell options with underscores.
         Type type = TYPES.get(name.get().replace('_', '-'));
         if (type != null) checkValue(pair, name.get(), value.get(), type, problems);
         else {
             // Unknown options are allowed. Only those that look misspelled are reported.
-            spelling.nearest(name.get())
-                    .ifPresent(near ->
-                            problems.warning(
-                                    pair,
-                                    "there is no cluster option '%s'".formatted(name.get()),
-                                    IGNORED,
-                                    "Maybe you mean '%s'.".formatted(near)));
+            if (spelling.nearest(name.get()).orElse(null) instanceof String near)
+                problems.warning(
+                        pair,
+                        "there is no cluster option '%s'".formatted(name.get()),
+                        IGNORED,
+                        "Maybe you mean '%s'.".formatted(near));
         }
     }
 
     private static void checkValue(
             Element pair, String name, String value, Type type, ProblemCollector problems) {
         String subject = "cluster option '" + name + "'";
+        String isNot = subject + ": '" + value + "' is not ";
         switch (type) {
             case Type.Bool() ->
                     problems.bool(
@@ -217,29 +208,26 @@ final class ClusterOptionValidator {
                 if (Interval.parse(value).isEmpty()) {
                     problems.warning(
                             pair,
-                            subject + ": '" + value + "' is not a duration",
+                            isNot + "a duration",
                             IGNORED,
                             OperationValidator.INTERVAL_EXAMPLES);
                 }
             }
             case Type.Numeric() -> {
                 if (Score.parse(value).isEmpty() && LenientParser.integer(value).isEmpty()) {
-                    problems.warning(pair, subject + ": '" + value + "' is not a number", IGNORED);
+                    problems.warning(pair, isNot + "a number", IGNORED);
                 }
             }
             case Type.Percent() -> {
                 if (LenientParser.percent(value).isEmpty())
-                    problems.warning(
-                            pair,
-                            subject + ": '" + value + "' is not a number from 1 to 100",
-                            IGNORED);
+                    problems.warning(pair, isNot + "a number from 1 to 100", IGNORED);
             }
             case Type.Count() -> checkCount(pair, subject, problems);
             case Type.Factor() -> {
                 if (MemoryAttributes.overcommit(value).isEmpty())
                     problems.warning(
                             pair,
-                            subject + ": '" + value + "' is not a factor from 0.5 to 10",
+                            isNot + "a factor from 0.5 to 10",
                             IGNORED,
                             "Write for example 1.5 to let guests have 150 % of a host's memory.");
             }

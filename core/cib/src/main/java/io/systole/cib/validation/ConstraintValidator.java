@@ -32,8 +32,7 @@ final class ConstraintValidator {
 
     static void check(Element root, DefinedNames names, ProblemCollector problems) {
         var validator = new ConstraintValidator(names, problems);
-        root.child("configuration")
-                .flatMap(it -> it.child("constraints"))
+        root.grandchild("configuration", "constraints")
                 .ifPresent(it -> it.children().forEach(validator::checkConstraint));
     }
 
@@ -155,14 +154,10 @@ final class ConstraintValidator {
         problems.bool(Severity.ERROR, set, "sequential", ATTRIBUTE_IGNORED);
         problems.bool(Severity.ERROR, set, "require-all", ATTRIBUTE_IGNORED);
         problems.bool(Severity.ERROR, set, "symmetrical", "It counts as true.");
-        set.children("resource_ref")
-                .filter(member -> !member.id().isEmpty())
-                .forEach(member ->
-                        checkResource(
-                                constraint,
-                                member,
-                                member.id(),
-                                consequenceOfUnknownMember(constraint)));
+        for (Element member : set.children("resource_ref").toList())
+            if (!member.id().isEmpty())
+                checkResource(
+                        constraint, member, member.id(), consequenceOfUnknownMember(constraint));
         if (set.child("resource_ref").isEmpty())
             problems.warning(set, ElementLabel.of(set) + ": it names no resource", ignored);
     }

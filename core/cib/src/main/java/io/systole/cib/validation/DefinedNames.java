@@ -5,6 +5,7 @@ import io.systole.model.InstanceName;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -24,12 +25,9 @@ final class DefinedNames {
 
     static DefinedNames in(Element root) {
         var names = new DefinedNames();
-        root.child("configuration").ifPresent(it -> it.visit(names::add));
-        root.child("status")
-                .ifPresent(it ->
-                        it.children("node_state")
-                                .forEach(state ->
-                                        state.attribute("uname").ifPresent(names.nodes::add)));
+        root.visitChild("configuration", names::add);
+        for (Element state : root.child("status").map(Element::children).orElse(List.of()))
+            if (state.is("node_state")) state.attribute("uname").ifPresent(names.nodes::add);
         return names;
     }
 

@@ -25,22 +25,22 @@ final class HistoryValidator {
     private HistoryValidator() {}
 
     static void check(Element root, ProblemCollector problems) {
-        root.child("status")
-                .ifPresent(status ->
-                        status.visit(element -> {
-                            switch (element.name()) {
-                                case "node_state", "lrm_resource", "ticket_state" -> {
-                                    if (element.id().isEmpty()) {
-                                        problems.warning(
-                                                element,
-                                                ElementLabel.kind(element) + ": the id is missing",
-                                                IGNORED);
-                                    }
-                                }
-                                case "lrm_rsc_op" -> checkEntry(element, problems);
-                                default -> {}
+        root.visitChild(
+                "status",
+                element -> {
+                    switch (element.name()) {
+                        case "node_state", "lrm_resource", "ticket_state" -> {
+                            if (element.id().isEmpty()) {
+                                problems.warning(
+                                        element,
+                                        ElementLabel.kind(element) + ": the id is missing",
+                                        IGNORED);
                             }
-                        }));
+                        }
+                        case "lrm_rsc_op" -> checkEntry(element, problems);
+                        default -> {}
+                    }
+                });
     }
 
     private static void checkEntry(Element element, ProblemCollector problems) {

@@ -29,22 +29,16 @@ final class NodeValidator {
                     TYPES,
                     "It is ignored, and so are all nodes after it.");
             problems.score(Severity.WARNING, node, "score", "The score is ignored.");
-            node.selfAndDescendants()
-                    .filter(it -> it.attribute("name", "").equals("start-limit"))
-                    .forEach(it ->
-                            ClusterOptionValidator.checkCount(
-                                    it,
-                                    "start-limit of " + node.attribute("uname", node.id()),
-                                    problems));
-            Element earlier = byName.putIfAbsent(node.attribute("uname", node.id()), node);
+            String name = node.attribute("uname", node.id());
+            for (Element pair : node.selfAndDescendants().toList())
+                if (pair.attribute("name", "").equals("start-limit"))
+                    ClusterOptionValidator.checkCount(pair, "start-limit of " + name, problems);
+            Element earlier = byName.putIfAbsent(name, node);
             if (earlier == null) continue;
             problems.warning(
                     node,
                     "%s: the name '%s' is used twice, here and in line %d"
-                            .formatted(
-                                    ElementLabel.of(node),
-                                    node.attribute("uname", node.id()),
-                                    earlier.line()),
+                            .formatted(ElementLabel.of(node), name, earlier.line()),
                     "Both are used, and the name refers to the first.");
         }
         configuration

@@ -34,27 +34,23 @@ final class OperationValidator {
     static void check(Element resource, ProblemCollector problems) {
         String subject = ElementLabel.of(resource);
         var seen = new HashMap<NameAndInterval, Element>();
-        resource.children("operations")
-                .flatMap(it -> it.children("op"))
-                .forEach(op -> {
-                    checkOperation(op, subject, problems);
-                    var key =
-                            new NameAndInterval(
-                                    op.attribute("name", ""),
-                                    op.attribute("interval")
-                                            .flatMap(Interval::parse)
-                                            .orElse(Interval.ONCE));
-                    Element earlier = seen.putIfAbsent(key, op);
-                    if (earlier == null || key.name().isEmpty()) return;
-                    problems.warning(
-                            op,
-                            "%s: there is another %s with the same interval in line %d"
-                                    .formatted(subject, key.name(), earlier.line()),
-                            key.interval().isRecurring()
-                                    ? "Both are ignored."
-                                    : ElementLabel.ignored(op),
-                            "Give one of them another interval.");
-                });
+        for (Element op : resource.grandchildren("operations", "op").toList()) {
+            checkOperation(op, subject, problems);
+            var key =
+                    new NameAndInterval(
+                            op.attribute("name", ""),
+                            op.attribute("interval")
+                                    .flatMap(Interval::parse)
+                                    .orElse(Interval.ONCE));
+            Element earlier = seen.putIfAbsent(key, op);
+            if (earlier == null || key.name().isEmpty()) continue;
+            problems.warning(
+                    op,
+                    "%s: there is another %s with the same interval in line %d"
+                            .formatted(subject, key.name(), earlier.line()),
+                    key.interval().isRecurring() ? "Both are ignored." : ElementLabel.ignored(op),
+                    "Give one of them another interval.");
+        }
     }
 
     private static void checkOperation(Element op, String resource, ProblemCollector problems) {
@@ -62,22 +58,20 @@ final class OperationValidator {
         String subject = resource + ", operation '" + (name.isEmpty() ? op.id() : name) + "'";
         if (name.isEmpty())
             problems.error(op, subject + ": the name is missing", ElementLabel.ignored(op));
-        op.attribute("interval")
-                .filter(text -> Interval.parse(text).isEmpty())
-                .ifPresent(text ->
-                        problems.error(
-                                op,
-                                subject + ": the interval is '" + text + "'",
-                                "The interval is ignored, so the operation does not recur.",
-                                INTERVAL_EXAMPLES));
-        op.attribute("timeout")
-                .filter(text -> !isTimeout(text))
-                .ifPresent(text ->
-                        problems.warning(
-                                op,
-                                subject + ": the timeout is '" + text + "'",
-                                "20s is used instead.",
-                                TIMEOUT_EXAMPLES));
+        String interval = op.attributes().get("interval");
+        if (interval != null && Interval.parse(interval).isEmpty())
+            problems.error(
+                    op,
+                    subject + ": the interval is '" + interval + "'",
+                    "The interval is ignored, so the operation does not recur.",
+                    INTERVAL_EXAMPLES);
+        String timeout = op.attributes().get("timeout");
+        if (timeout != null && !isTimeout(timeout))
+            problems.warning(
+                    op,
+                    subject + ": the timeout is '" + timeout + "'",
+                    "20s is used instead.",
+                    TIMEOUT_EXAMPLES);
         Setting.of(op, subject, "role")
                 .ifPresent(it -> problems.oneOf(Severity.ERROR, it, ROLES, IGNORED_IF_RECURRING));
         Setting.of(op, subject, "on-fail")

@@ -11,15 +11,14 @@ final class ReferenceValidator {
 
     static void check(Element root, DefinedNames names, ProblemCollector problems) {
         var spelling = new SpellingSuggestion(names.ids());
-        root.child("configuration")
-                .ifPresent(configuration ->
-                        configuration.visit(element -> {
-                            if (element.is("tag")) tag(element, names, spelling, problems);
-                            if (!ReferenceResolver.REFERABLE.contains(element.name())) return;
-                            element.attribute("id-ref")
-                                    .ifPresent(id ->
-                                            reference(element, id, names, spelling, problems));
-                        }));
+        root.visitChild(
+                "configuration",
+                element -> {
+                    if (element.is("tag")) tag(element, names, spelling, problems);
+                    if (!ReferenceResolver.REFERABLE.contains(element.name())) return;
+                    element.attribute("id-ref")
+                            .ifPresent(id -> reference(element, id, names, spelling, problems));
+                });
     }
 
     private static void reference(
@@ -63,15 +62,14 @@ final class ReferenceValidator {
             DefinedNames names,
             SpellingSuggestion spelling,
             ProblemCollector problems) {
-        tag.children("obj_ref")
-                .forEach(member -> {
-                    String id = member.id();
-                    if (id.isEmpty() || names.byId(id).isPresent() || names.isResource(id)) return;
-                    problems.error(
-                            member,
-                            "%s: there is nothing called '%s'".formatted(ElementLabel.of(tag), id),
-                            "It is ignored, and so are orders that name the tag.",
-                            spelling.advice(id));
-                });
+        for (Element member : tag.children("obj_ref").toList()) {
+            String id = member.id();
+            if (id.isEmpty() || names.byId(id).isPresent() || names.isResource(id)) continue;
+            problems.error(
+                    member,
+                    "%s: there is nothing called '%s'".formatted(ElementLabel.of(tag), id),
+                    "It is ignored, and so are orders that name the tag.",
+                    spelling.advice(id));
+        }
     }
 }

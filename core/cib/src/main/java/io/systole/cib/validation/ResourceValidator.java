@@ -313,13 +313,11 @@ final class ResourceValidator {
         if (BOOLEANS.contains(name)
                 || SCORES.contains(name)
                 || OTHER_META_ATTRIBUTES.contains(name)) return;
-        metaAttributes
-                .nearest(name)
-                .ifPresent(near ->
-                        problems.warning(
-                                pair,
-                                "%s: there is no meta-attribute '%s'".formatted(subject, name),
-                                IGNORED,
-                                "Maybe you mean '%s'.".formatted(near)));
+        if (metaAttributes.nearest(name).orElse(null) instanceof String near)
+            problems.warning(
+                    pair,
+                    "%s: there is no meta-attribute '%s'".formatted(subject, name),
+                    IGNORED,
+                    "Maybe you mean '%s'.".formatted(near));
     }
 }

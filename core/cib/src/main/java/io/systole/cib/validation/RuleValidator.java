@@ -25,14 +25,14 @@ record RuleValidator(ProblemCollector problems) {
 
     static void check(Element root, ProblemCollector problems) {
         var validator = new RuleValidator(problems);
-        root.child("configuration")
-                .ifPresent(it ->
-                        it.visit(element -> {
-                            if (element.is("rsc_location"))
-                                element.children("rule").forEach(validator::locationRule);
-                            if (element.is("rule") && element.attribute("id-ref").isEmpty())
-                                validator.rule(element);
-                        }));
+        root.visitChild(
+                "configuration",
+                element -> {
+                    if (element.is("rsc_location"))
+                        element.children("rule").forEach(validator::locationRule);
+                    if (element.is("rule") && element.attribute("id-ref").isEmpty())
+                        validator.rule(element);
+                });
     }
 
     /// Unlike other rules, the rule of a location also needs a score.
@@ -51,15 +51,13 @@ record RuleValidator(ProblemCollector problems) {
     }
 
     private void rule(Element rule) {
-        rule.attribute("boolean-op")
-                .filter(word -> !word.equalsIgnoreCase("and") && !word.equalsIgnoreCase("or"))
-                .ifPresent(word ->
-                        problems.error(
-                                rule,
-                                "%s: there is no boolean-op '%s'"
-                                        .formatted(ElementLabel.of(rule), word),
-                                "The rule never passes.",
-                                "It is 'and' or 'or'."));
+        String word = rule.attribute("boolean-op", "and");
+        if (!word.equalsIgnoreCase("and") && !word.equalsIgnoreCase("or"))
+            problems.error(
+                    rule,
+                    "%s: there is no boolean-op '%s'".formatted(ElementLabel.of(rule), word),
+                    "The rule never passes.",
+                    "It is 'and' or 'or'.");
         if (rule.children().isEmpty()) {
             problems.warning(
                     rule,

@@ -49,7 +49,7 @@ public final class CibReader {
 
     /// Returns the Pacemaker version that `dc-version` names, or else the newest.
     public static PacemakerVersion pacemakerOf(Element root) {
-        return root.child("configuration").flatMap(it -> it.child("crm_config")).stream()
+        return root.grandchild("configuration", "crm_config").stream()
                 .flatMap(Element::selfAndDescendants)
                 .filter(pair -> pair.attribute("name", "").equals("dc-version"))
                 .findFirst()

@@ -38,7 +38,7 @@ final class ImplicitIds {
     }
 
     static List<Problem> collisions(Element root, String file) {
-        var resources = root.child("configuration").flatMap(it -> it.child("resources"));
+        var resources = root.grandchild("configuration", "resources");
         if (resources.isEmpty()) return List.of();
         var ids = new ImplicitIds(resources.get(), file);
         ids.addChildren(resources.get(), /* hasGuests= */ true);

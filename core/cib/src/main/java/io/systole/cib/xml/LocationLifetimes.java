@@ -13,7 +13,7 @@ final class LocationLifetimes {
     private LocationLifetimes() {}
 
     static List<Element> locations(Element location) {
-        var lifetimes = location.children("lifetime").flatMap(it -> it.children("rule")).toList();
+        var lifetimes = location.grandchildren("lifetime", "rule").toList();
         var rules = location.children("rule").toList();
         if (lifetimes.isEmpty() && rules.size() <= 1) return List.of(location);
 
@@ -40,16 +40,10 @@ final class LocationLifetimes {
     private static Element ruleForNode(Element location) {
         String id = location.id() + "-rule";
         Element isNode =
-                Element.of(
-                        "expression",
-                        "id",
-                        id + "-node",
-                        "attribute",
-                        "#uname",
-                        "operation",
-                        "eq",
-                        "value",
-                        location.attribute("node", ""));
+                Element.of("expression", "id", id + "-node")
+                        .with("attribute", "#uname")
+                        .with("operation", "eq")
+                        .with("value", location.attribute("node", ""));
         Element rule =
                 Element.of("rule", "id", id, "score", location.attribute("score", ""))
                         .adding(isNode);

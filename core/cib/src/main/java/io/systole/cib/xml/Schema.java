@@ -4,11 +4,10 @@ import io.systole.cib.Problem;
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.model.Version;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /// Reads the schema version of a CIB (`validate-with`), and checks whether Systole supports it.
 final class Schema {
@@ -35,14 +34,7 @@ final class Schema {
 
     /// The last minor version of each major version that Pacemaker has released. Versions above 4.0 are accepted as newer
     /// than Systole, but a version in between, such as 2.11, does not exist.
-    private static final TreeMap<Integer, Integer> LAST_MINOR = new TreeMap<>();
-
-    static {
-        LAST_MINOR.put(1, 3);
-        LAST_MINOR.put(2, 10);
-        LAST_MINOR.put(3, 10);
-        LAST_MINOR.put(4, 0);
-    }
+    private static final Map<Integer, Integer> LAST_MINOR = Map.of(1, 3, 2, 10, 3, 10, 4, 0);
 
     private Schema() {}
 
@@ -56,58 +48,44 @@ final class Schema {
 
     static List<Problem> problems(Element root, String file) {
         if (!root.is("cib")) {
-            return List.of(
-                    Problem.refusal(
-                            file,
-                            root.line(),
-                            "the root element is <" + root.name() + ">",
-                            "A CIB begins with '<cib'."));
+            String what = "the root element is <" + root.name() + ">";
+            return refusal(file, root, what, "A CIB begins with '<cib'.");
         }
-        var problems = new ArrayList<Problem>();
-        var schema = root.attribute("validate-with");
-        if (schema.isEmpty()) {
-            problems.add(
-                    Problem.refusal(
-                            file, root.line(), "cib: 'validate-with' is missing", KNOWN_SCHEMAS));
-        } else if (!schema.get().equals("none") && !isAcceptedSchema(schema.get())) {
-            problems.add(
-                    Problem.refusal(
-                            file,
-                            root.line(),
-                            "cib: there is no schema '" + schema.get() + "' for 'validate-with'",
-                            KNOWN_SCHEMAS));
+        String schema = root.attributes().get("validate-with");
+        if (schema == null)
+            return refusal(file, root, "cib: 'validate-with' is missing", KNOWN_SCHEMAS);
+        if (!schema.equals("none") && !isAcceptedSchema(schema)) {
+            String what = "cib: there is no schema '" + schema + "' for 'validate-with'";
+            return refusal(file, root, what, KNOWN_SCHEMAS);
         }
-        if (schema.filter(Schema::isNewer).isPresent())
-            unknownElement(root)
-                    .ifPresent(unknown ->
-                            problems.add(
-                                    Problem.refusal(
-                                            file,
-                                            unknown.line(),
-                                            "<%s> of the schema %s is unknown to Systole"
-                                                    .formatted(unknown.name(), schema.get()),
-                                            "Upgrade Systole.")));
-        return problems;
+        if (isNewer(schema) && unknownElement(root).orElse(null) instanceof Element it) {
+            String what =
+                    "<%s> of the schema %s is unknown to Systole".formatted(it.name(), schema);
+            return refusal(file, it, what, "Upgrade Systole.");
+        }
+        return List.of();
+    }
+
+    private static List<Problem> refusal(String file, Element at, String what, String advice) {
+        return List.of(Problem.refusal(file, at.line(), what, advice));
     }
 
     static Optional<Problem> newerVersionWarning(Element root, String file) {
-        return root.attribute("crm_feature_set")
-                .filter(features -> Version.parse(features).above(Version.parse(NEWEST_FEATURES)))
-                .map(features ->
-                        "the feature set " + features + " is newer than " + NEWEST_FEATURES)
-                .or(() ->
-                        root.attribute("validate-with")
-                                .filter(Schema::isNewer)
-                                .map(schema ->
-                                        "the schema " + schema + " is newer than pacemaker-4.0"))
-                .map(what ->
-                        new Problem(
-                                file,
-                                root.line(),
-                                Problem.Severity.WARNING,
-                                "cib: " + what + ", the newest that Systole knows",
-                                "Settings that are new in it are ignored.",
-                                "Upgrade Systole before you use them."));
+        String features = root.attribute("crm_feature_set", NEWEST_FEATURES);
+        String schema = root.attribute("validate-with", "");
+        String what;
+        if (Version.parse(features).above(Version.parse(NEWEST_FEATURES)))
+            what = "the feature set " + features + " is newer than " + NEWEST_FEATURES;
+        else if (isNewer(schema)) what = "the schema " + schema + " is newer than pacemaker-4.0";
+        else return Optional.empty();
+        return Optional.of(
+                new Problem(
+                        file,
+                        root.line(),
+                        Problem.Severity.WARNING,
+                        "cib: " + what + ", the newest that Systole knows",
+                        "Settings that are new in it are ignored.",
+                        "Upgrade Systole before you use them."));
     }
 
     private static Optional<Element> unknownElement(Element root) {

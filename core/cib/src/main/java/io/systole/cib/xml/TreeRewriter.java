@@ -34,6 +34,12 @@ final class TreeRewriter {
         return each(parent, child -> child.is(name) ? change.apply(child) : child);
     }
 
+    /// Replaces each element of that name in the children called `section`.
+    static Element each(
+            Element parent, String section, String name, UnaryOperator<Element> change) {
+        return each(parent, section, it -> each(it, name, change));
+    }
+
     /// Replaces each name/value pair of a block by any number of elements, also inside an `attributes` wrapper.
     static Element pairs(Element block, Function<Element, List<Element>> change) {
         return children(
@@ -44,6 +50,11 @@ final class TreeRewriter {
                             case "attributes" -> List.of(pairs(child, change));
                             default -> List.of(child);
                         });
+    }
+
+    /// Replaces the pairs in each of the owner's blocks of that name.
+    static Element pairs(Element owner, String block, Function<Element, List<Element>> change) {
+        return each(owner, block, it -> pairs(it, change));
     }
 
     static Element renamed(Element pair, String name) {

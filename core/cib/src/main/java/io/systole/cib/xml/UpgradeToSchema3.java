@@ -1,10 +1,14 @@
 package io.systole.cib.xml;
 
+import static io.systole.cib.xml.TreeRewriter.each;
+import static io.systole.cib.xml.TreeRewriter.pairs;
+
 import io.systole.cib.document.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Upgrades a CIB's configuration to schema 3.0. It converts cluster options with underscores, defaults among the cluster
 /// options, and `requires` of operations. Each conversion mirrors Pacemaker's own upgrade, so that an old CIB means the same
@@ -54,23 +58,9 @@ final class UpgradeToSchema3 {
     }
 
     private Element configuration(Element original) {
-        Element upgraded =
-                TreeRewriter.each(
-                        original,
-                        section ->
-                                switch (section.name()) {
-                                    case "crm_config" ->
-                                            TreeRewriter.each(
-                                                    section,
-                                                    "cluster_property_set",
-                                                    this::propertySet);
-                                    case "nodes" ->
-                                            TreeRewriter.each(
-                                                    section, "node", UpgradeToSchema3::node);
-                                    case "resources" ->
-                                            TreeRewriter.each(section, UpgradeToSchema3::resource);
-                                    default -> section;
-                                });
+        Element upgraded = each(original, "crm_config", "cluster_property_set", this::propertySet);
+        upgraded = each(upgraded, "nodes", "node", UpgradeToSchema3::node);
+        upgraded = each(upgraded, "resources", it -> each(it, UpgradeToSchema3::resource));
         upgraded = withDefaults(upgraded, "rsc_defaults", resourceDefaults);
         return withDefaults(upgraded, "op_defaults", operationDefaults);
     }
@@ -96,40 +86,37 @@ final class UpgradeToSchema3 {
     private Element propertySet(Element block) {
         var forResources = new ArrayList<Element>();
         var forOperations = new ArrayList<Element>();
-        Element upgraded =
-                TreeRewriter.pairs(
-                        block,
-                        pair -> {
-                            String dashed = pair.attribute("name", "").replace('_', '-');
-                            String value = pair.attribute("value", "");
-                            if (RESOURCE_DEFAULTS.containsKey(dashed)) {
-                                forResources.add(
-                                        TreeRewriter.renamed(pair, RESOURCE_DEFAULTS.get(dashed)));
-                                return List.of();
-                            }
-                            return switch (dashed) {
-                                case "default-resource-failure-stickiness" -> {
-                                    forResources.addAll(asMigrationThreshold(pair, value));
-                                    yield List.of();
-                                }
-                                case "default-action-timeout" -> {
-                                    forOperations.add(TreeRewriter.renamed(pair, "timeout"));
-                                    yield List.of();
-                                }
-                                case "default-migration-threshold" -> List.of();
-                                case "transition-idle-timeout" ->
-                                        List.of(TreeRewriter.renamed(pair, "cluster-delay"));
-                                default ->
-                                        List.of(
-                                                WITH_UNDERSCORES.contains(
-                                                                pair.attribute("name", ""))
-                                                        ? TreeRewriter.renamed(pair, dashed)
-                                                        : pair);
-                            };
-                        });
+        Element upgraded = pairs(block, pair -> option(pair, forResources, forOperations));
         if (!forResources.isEmpty()) resourceDefaults.add(defaults(block, forResources));
         if (!forOperations.isEmpty()) operationDefaults.add(defaults(block, forOperations));
         return upgraded;
+    }
+
+    private static List<Element> option(
+            Element pair, List<Element> forResources, List<Element> forOperations) {
+        String dashed = pair.attribute("name", "").replace('_', '-');
+        String value = pair.attribute("value", "");
+        if (RESOURCE_DEFAULTS.containsKey(dashed)) {
+            forResources.add(TreeRewriter.renamed(pair, RESOURCE_DEFAULTS.get(dashed)));
+            return List.of();
+        }
+        return switch (dashed) {
+            case "default-resource-failure-stickiness" -> {
+                forResources.addAll(asMigrationThreshold(pair, value));
+                yield List.of();
+            }
+            case "default-action-timeout" -> {
+                forOperations.add(TreeRewriter.renamed(pair, "timeout"));
+                yield List.of();
+            }
+            case "default-migration-threshold" -> List.of();
+            case "transition-idle-timeout" -> List.of(TreeRewriter.renamed(pair, "cluster-delay"));
+            default ->
+                    List.of(
+                            WITH_UNDERSCORES.contains(pair.attribute("name", ""))
+                                    ? TreeRewriter.renamed(pair, dashed)
+                                    : pair);
+        };
     }
 
     /// Builds a block of defaults from the pairs, with the rule and the score of the block of cluster options that held them.
@@ -155,22 +142,11 @@ final class UpgradeToSchema3 {
     /// Upgrades a resource and its parts. The first `requires` among its operations becomes its meta-attribute.
     private static Element resource(Element original) {
         var required = new ArrayList<Element>();
-        Element upgraded =
-                TreeRewriter.each(
-                        original,
-                        child ->
-                                switch (child.name()) {
-                                    case "primitive", "group", "clone", "master" -> resource(child);
-                                    case "instance_attributes" ->
-                                            TreeRewriter.pairs(child, UpgradeToSchema3::parameter);
-                                    case "meta_attributes" ->
-                                            TreeRewriter.pairs(
-                                                    child, UpgradeToSchema3::metaAttribute);
-                                    case "operations" ->
-                                            TreeRewriter.each(
-                                                    child, "op", op -> operation(op, required));
-                                    default -> child;
-                                });
+        Element upgraded = each(original, "operations", "op", op -> operation(op, required));
+        upgraded = pairs(upgraded, "instance_attributes", UpgradeToSchema3::parameter);
+        upgraded = pairs(upgraded, "meta_attributes", UpgradeToSchema3::metaAttribute);
+        for (String kind : List.of("primitive", "group", "clone", "master"))
+            upgraded = each(upgraded, kind, UpgradeToSchema3::resource);
         if (required.isEmpty()) return upgraded;
         var children = new ArrayList<>(upgraded.children());
         children.addFirst(
@@ -223,30 +199,19 @@ final class UpgradeToSchema3 {
     private static Element operation(Element original, List<Element> required) {
         boolean isStart = Set.of("start", "promote").contains(original.attribute("name", ""));
         var settings = new ArrayList<Element>();
+        Function<Element, List<Element>> dropRequires =
+                it -> withoutRequires(it, isStart, required);
+        Function<Element, List<Element>> moveSetting =
+                pair -> {
+                    if (!OPERATION_SETTINGS.contains(pair.attribute("name", "")))
+                        return List.of(pair);
+                    settings.add(pair);
+                    return List.of();
+                };
+        var blocks = Set.of("meta_attributes", "instance_attributes");
         Element upgraded =
-                TreeRewriter.each(
-                        original,
-                        child ->
-                                switch (child.name()) {
-                                    case "meta_attributes" ->
-                                            TreeRewriter.pairs(
-                                                    child,
-                                                    pair ->
-                                                            withoutRequires(
-                                                                    pair, isStart, required));
-                                    case "instance_attributes" ->
-                                            TreeRewriter.pairs(
-                                                    child,
-                                                    pair -> {
-                                                        if (!OPERATION_SETTINGS.contains(
-                                                                pair.attribute("name", "")))
-                                                            return withoutRequires(
-                                                                    pair, isStart, required);
-                                                        settings.add(pair);
-                                                        return List.of();
-                                                    });
-                                    default -> child;
-                                });
+                each(original, it -> blocks.contains(it.name()) ? pairs(it, dropRequires) : it);
+        upgraded = pairs(upgraded, "instance_attributes", moveSetting);
         var requires = original.attribute("requires");
         if (requires.isPresent()) {
             if (isStart) required.add(TreeRewriter.pair(original.id(), "requires", requires.get()));

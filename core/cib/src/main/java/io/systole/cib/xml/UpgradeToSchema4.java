@@ -1,5 +1,8 @@
 package io.systole.cib.xml;
 
+import static io.systole.cib.xml.TreeRewriter.each;
+import static io.systole.cib.xml.TreeRewriter.pairs;
+
 import io.systole.cib.document.Element;
 import io.systole.model.PacemakerVersion;
 import java.util.ArrayList;
@@ -39,43 +42,19 @@ final class UpgradeToSchema4 {
 
     private Element configuration(Element original) {
         Element upgraded =
-                TreeRewriter.each(
-                        original,
-                        section ->
-                                switch (section.name()) {
-                                    case "crm_config" ->
-                                            TreeRewriter.each(
-                                                    section,
-                                                    "cluster_property_set",
-                                                    UpgradeToSchema4::propertySet);
-                                    case "nodes" -> TreeRewriter.each(section, "node", this::node);
-                                    case "resources" -> resources(section);
-                                    default -> section;
-                                });
+                each(original, "crm_config", "cluster_property_set", UpgradeToSchema4::propertySet);
+        upgraded = each(upgraded, "nodes", "node", this::node);
+        upgraded = each(upgraded, "resources", this::resources);
         // Constraints and tags come second, because they may refer to removed resources.
-        upgraded =
-                TreeRewriter.each(
-                        upgraded,
-                        section ->
-                                switch (section.name()) {
-                                    case "constraints" ->
-                                            TreeRewriter.children(section, this::constraint);
-                                    case "tags" ->
-                                            TreeRewriter.each(section, "tag", this::withoutRemoved);
-                                    default -> section;
-                                });
-        if (bans.isEmpty()) return upgraded;
-        return upgraded.changingChild(
-                "constraints",
-                constraints -> {
-                    var all = new ArrayList<>(constraints.children());
-                    all.addAll(bans);
-                    return constraints.withChildren(all);
-                });
+        upgraded = each(upgraded, "constraints", it -> TreeRewriter.children(it, this::constraint));
+        upgraded = each(upgraded, "tags", "tag", this::withoutRemoved);
+        for (Element ban : bans)
+            upgraded = upgraded.changingChild("constraints", it -> it.adding(ban));
+        return upgraded;
     }
 
     private static Element propertySet(Element block) {
-        return TreeRewriter.pairs(
+        return pairs(
                 block,
                 pair -> {
                     String name = pair.attribute("name", "");
@@ -94,18 +73,11 @@ final class UpgradeToSchema4 {
         if (!node.attribute("type", "").equals("ping")) return node;
         String name = node.attribute("uname", node.id());
         bans.add(
-                Element.of(
-                        "rsc_location",
-                        "id",
-                        node.id() + "-ping-ban",
-                        "rsc-pattern",
-                        ".*",
-                        "node",
-                        name,
-                        "score",
-                        "-INFINITY",
-                        "resource-discovery",
-                        "never"));
+                Element.of("rsc_location", "id", node.id() + "-ping-ban")
+                        .with("rsc-pattern", ".*")
+                        .with("node", name)
+                        .with("score", "-INFINITY")
+                        .with("resource-discovery", "never"));
         return node.with("type", "member");
     }
 
@@ -125,11 +97,9 @@ final class UpgradeToSchema4 {
                                 switch (child.name()) {
                                     case "primitive", "group" -> resource(child);
                                     case "meta_attributes" ->
-                                            List.of(TreeRewriter.pairs(child, this::metaAttribute));
+                                            List.of(pairs(child, this::metaAttribute));
                                     case "operations" ->
-                                            List.of(
-                                                    TreeRewriter.each(
-                                                            child, "op", this::operation));
+                                            List.of(each(child, "op", this::operation));
                                     case "docker", "podman" -> List.of(container(child));
                                     default -> List.of(child);
                                 });
@@ -185,8 +155,7 @@ final class UpgradeToSchema4 {
     }
 
     private Element operation(Element op) {
-        return TreeRewriter.each(
-                op, "meta_attributes", block -> TreeRewriter.pairs(block, this::metaAttribute));
+        return pairs(op, "meta_attributes", this::metaAttribute);
     }
 
     private List<Element> metaAttribute(Element pair) {
@@ -197,7 +166,7 @@ final class UpgradeToSchema4 {
 
     private List<Element> constraint(Element constraint) {
         if (refersToRemoved(constraint)) return List.of();
-        Element upgraded = TreeRewriter.each(constraint, "resource_set", this::withoutRemoved);
+        Element upgraded = each(constraint, "resource_set", this::withoutRemoved);
         return upgraded.is("rsc_location")
                 ? LocationLifetimes.locations(upgraded)
                 : List.of(upgraded);
