@@ -10,8 +10,8 @@ import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.graph.GraphDiagramWriter;
 import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.hostfact.MemoryShortfall;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.need.PostponedBoots;
 import io.systole.scheduler.outage.HeldResource;
@@ -319,21 +319,14 @@ public final class Schedule {
     /// Returns the resources that stay on a drained node because they are unmanaged or blocked.
     public List<HeldResource> unmanagedOnDrainedNodes() {
         var found = new ArrayList<HeldResource>();
-        for (Resource resource : situation.inventory().all())
-            if (resource instanceof Primitive it
-                    && !situation.of(it).managed()
-                    && !situation.of(it).migration().isInDoubt()
-                    && !it.agent().isFenceDevice())
-                situation
-                        .currentNode(it)
-                        .filter(node ->
-                                situation.of(node).isClean() && situation.of(node).isDrained())
-                        .ifPresent(node ->
-                                found.add(
-                                        new HeldResource(
-                                                it.id(),
-                                                node.name(),
-                                                "the cluster may not act on it")));
+        for (Primitive it : situation.inventory().primitives()) {
+            var activity = situation.of(it);
+            if (activity.managed() || activity.migration().isInDoubt() || it.isFenceDevice())
+                continue;
+            Node node = situation.currentNode(it).orElse(null);
+            if (node != null && situation.of(node).isClean() && situation.of(node).isDrained())
+                found.add(new HeldResource(it.id(), node.name(), "the cluster may not act on it"));
+        }
         return found;
     }
 }

@@ -65,15 +65,11 @@ public record StorageAnswer(NodeName host, Kind kind, int repetitions, Instant a
         if (history.results().isEmpty()
                 || history.results().stream().anyMatch(HistoryEntry::isPending))
             return of(node, Kind.PENDING, last);
-        return history.results().stream()
-                .filter(it ->
-                        failure != null
-                                && failure.hasTimedOut()
-                                && it != failure
-                                && it.callId() == failure.callId())
-                .findFirst()
-                .flatMap(it -> of(node, Kind.RETURNED, it))
-                .or(() -> of(node, Kind.ANSWERS, history.results().getLast()));
+        if (failure != null && failure.hasTimedOut())
+            for (HistoryEntry it : history.results())
+                if (it != failure && it.callId() == failure.callId())
+                    return of(node, Kind.RETURNED, it);
+        return of(node, Kind.ANSWERS, history.results().getLast());
     }
 
     public static boolean isSilentProbe(HistoryEntry entry) {

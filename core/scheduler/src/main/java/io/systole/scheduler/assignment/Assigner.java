@@ -2,7 +2,6 @@ package io.systole.scheduler.assignment;
 
 import io.systole.model.Behavior;
 import io.systole.scheduler.constraint.Constraints;
-import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -43,7 +42,7 @@ public final class Assigner {
         // With the default `placement-strategy`, utilization is ignored: nothing is sorted or
         // reserved.
         List<Resource> topLevel =
-                inventory.options().placement() == PlacementStrategy.DEFAULT
+                !inventory.options().countsCapacity()
                         ? inventory.topLevel()
                         : ResourceOrder.sorted(inventory.topLevel(), context);
 
@@ -52,7 +51,7 @@ public final class Assigner {
         for (var node : loads.withReportedCapacity())
             builder.note(new UtilizationLine.Original(node, loads.free(node)));
         scores.holds().all().forEach(builder::hold);
-        if (inventory.options().placement() != PlacementStrategy.DEFAULT)
+        if (inventory.options().countsCapacity())
             for (Resource resource : topLevel)
                 resource.forEachPrimitive(primitive -> reserve(primitive, context));
         if (inventory.hasRemoteNodes()) assignConnections(topLevel, context);

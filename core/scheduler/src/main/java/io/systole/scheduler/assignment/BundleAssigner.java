@@ -1,6 +1,5 @@
 package io.systole.scheduler.assignment;
 
-import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Bundle;
@@ -57,36 +56,23 @@ final class BundleAssigner {
     /// Places the address, the connection and the inner instance of a replica whose container is placed.
     private void assignParts(Bundle.Replica replica, Optional<Node> wanted, AssignmentMode mode) {
         replica.address().ifPresent(address -> context.assign(address, wanted, mode));
-        replica.connection()
-                .ifPresent(connection -> {
-                    builder.node(replica.container())
-                            .filter(Node::isPacemakerRemote)
-                            .flatMap(Node::connection)
-                            .ifPresent(outer -> colocate(connection, outer));
-                    context.assign(connection, wanted, mode);
-                });
-        replica.instance()
-                .ifPresent(instance ->
-                        replica.node()
-                                .ifPresent(node -> {
-                                    restrictTo(node, instance);
-                                    context.assign(instance, Optional.of(node), mode);
-                                }));
+        if (replica.connection().orElse(null) instanceof Primitive connection) {
+            builder.node(replica.container())
+                    .filter(Node::isPacemakerRemote)
+                    .flatMap(Node::connection)
+                    .ifPresent(outer -> colocate(connection, outer));
+            context.assign(connection, wanted, mode);
+        }
+        if (replica.instance().isEmpty() || replica.node().isEmpty()) return;
+        restrictTo(replica.node().get(), replica.instance().get());
+        context.assign(replica.instance().get(), replica.node(), mode);
     }
 
     /// If a container runs on a remote node, the connection into it must run where that node's own connection runs.
     private void colocate(Primitive connection, Primitive outer) {
+        String id = "#replica-remote-with-host-remote";
         context.partners.add(
-                new Colocation(
-                        "#replica-remote-with-host-remote",
-                        connection,
-                        outer,
-                        Score.INFINITY,
-                        "#uname",
-                        Role.UNKNOWN,
-                        Role.UNKNOWN,
-                        /* influence= */ true,
-                        /* explicit= */ false));
+                Colocation.implied(id, connection, outer, Score.INFINITY, /* influence= */ true));
     }
 
     /// Confines an inner instance to the node that its container provides. It gets INFINITY there, unless it has reached

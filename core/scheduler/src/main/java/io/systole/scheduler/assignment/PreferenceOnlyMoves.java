@@ -5,7 +5,6 @@ import io.systole.model.Role;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.Location;
 import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -166,9 +165,7 @@ final class PreferenceOnlyMoves {
                         .flatMap(it -> it.dependent().primitives().stream())
                         .filter(it -> wouldStay(it, node))
                         .findFirst();
-        if (rival.isPresent()
-                || context.inventory.options().placement() == PlacementStrategy.DEFAULT)
-            return rival;
+        if (rival.isPresent() || !context.inventory.options().countsCapacity()) return rival;
         Utilization free = builder.free(node);
         for (Primitive member : together) free = free.minus(builder.need(member));
         // The resources that run on the node and are not placed yet must fit into the room that

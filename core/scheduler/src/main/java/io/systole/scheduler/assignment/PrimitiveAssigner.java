@@ -10,7 +10,6 @@ import io.systole.scheduler.colocation.PreferencePropagation.IfNoNodeLeft;
 import io.systole.scheduler.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Collective;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -62,15 +61,9 @@ final class PrimitiveAssigner {
         decideNode(primitive, wanted, mode);
         builder.end(primitive);
         // A remote node can be used only if its connection has a node and will be up.
-        if (primitive.isConnection())
-            primitive
-                    .remoteNode()
-                    .ifPresent(remote ->
-                            builder.loads()
-                                    .connectionPlaced(
-                                            remote,
-                                            builder.node(primitive),
-                                            builder.nextRole(primitive)));
+        if (primitive.isConnection() && primitive.remoteNode().orElse(null) instanceof Node remote)
+            builder.loads()
+                    .connectionPlaced(remote, builder.node(primitive), builder.nextRole(primitive));
         return builder.node(primitive);
     }
 
@@ -118,7 +111,7 @@ final class PrimitiveAssigner {
 
     private boolean countsRoom() {
         return context.inventory.policy().has(Behavior.BALANCE_CALMLY)
-                && context.inventory.options().placement() != PlacementStrategy.DEFAULT;
+                && context.inventory.options().countsCapacity();
     }
 
     /// Adds the preferences of the colocation's dependent to the scores of its primary, unless they would leave no node.
@@ -205,17 +198,10 @@ final class PrimitiveAssigner {
                         && connection.isConnection()
                         && builder.nextRole(connection) != Role.STOPPED;
         if (!mayBeOpened) return Optional.empty();
-        return connection
-                .launcher()
-                .filter(vm -> !context.situation.of(vm).failed())
-                .flatMap(vm ->
-                        builder.node(vm)
-                                .filter(node ->
-                                        context.situation
-                                                .currentNode(vm)
-                                                .filter(node::equals)
-                                                .isPresent()))
-                .filter(node -> builder.of(node).isClean());
+        Primitive vm = connection.launcher().orElse(null);
+        if (vm == null || context.situation.of(vm).failed()) return Optional.empty();
+        Node current = context.situation.currentNode(vm).orElse(null);
+        return builder.node(vm).filter(node -> node == current && builder.of(node).isClean());
     }
 
     /// Whether the resource has no node only because a target is in backoff after a failed migration. Then the resource stays
@@ -233,8 +219,7 @@ final class PrimitiveAssigner {
     }
 
     private CapacityFilter checkCapacity(Primitive primitive) {
-        if (context.inventory.options().placement() == PlacementStrategy.DEFAULT)
-            return CapacityFilter.NO_LIMIT;
+        if (!context.inventory.options().countsCapacity()) return CapacityFilter.NO_LIMIT;
         return CapacityFilter.of(
                 primitive,
                 builder.need(primitive),

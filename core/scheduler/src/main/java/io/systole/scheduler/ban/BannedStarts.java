@@ -38,10 +38,8 @@ public record BannedStarts(Situation situation) {
     }
 
     private Stream<Primitive> vmsWithStartBans() {
-        return situation.inventory().all().stream()
-                .filter(it ->
-                        it instanceof Primitive && !situation.of(it).unfit().startBans().isEmpty())
-                .map(Primitive.class::cast);
+        return situation.inventory().primitives().stream()
+                .filter(it -> !situation.of(it).unfit().startBans().isEmpty());
     }
 
     /// Returns bans if the plan boots the VM on a forbidden node. They cover that node, and the other forbidden nodes
@@ -67,12 +65,12 @@ public record BannedStarts(Situation situation) {
     /// hosts, so it bans every node. Otherwise only the listed hosts are banned.
     private Stream<Holds.Ban> bans(Primitive vm, Predicate<Node> which) {
         StartBans bans = situation.of(vm).unfit().startBans();
-        if (!bans.disks().isEmpty())
+        if (!bans.disks().isEmpty()) {
+            var reason = new BanReason.DiskOutdated(bans.disks().getFirst());
             return situation.inventory().nodes().stream()
                     .filter(which)
-                    .map(node ->
-                            new Holds.Ban(
-                                    vm, node, new BanReason.DiskOutdated(bans.disks().getFirst())));
+                    .map(node -> new Holds.Ban(vm, node, reason));
+        }
         return bans.hosts().entrySet().stream()
                 .filter(it -> which.test(it.getKey()))
                 .map(it ->

@@ -23,7 +23,7 @@ record IncompleteInstance(Assignment assignment, Needs needs) implements TargetR
                 .filter(instance -> assignment.location(instance).equals(Optional.of(target)))
                 .flatMap(instance -> instance.children().stream())
                 .map(Primitive.class::cast)
-                .filter(member -> !assignment.node(member).equals(Optional.of(target)))
+                .filter(member -> !assignment.isOn(member, target))
                 .findFirst()
                 .map(BanReason.MemberMissing::new);
     }

@@ -25,8 +25,8 @@ public record UnfitTargets(PlanReview review) {
     public static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var targets = new UnfitTargets(review);
         var bans = new ArrayList<Holds.Ban>();
-        for (var resource : review.situation().inventory().all())
-            if (resource instanceof Primitive vm) bans.addAll(targets.bans(vm));
+        for (Primitive vm : review.situation().inventory().primitives())
+            bans.addAll(targets.bans(vm));
         var holds =
                 review.analysis().interruptions().stream().flatMap(it -> targets.hold(it).stream());
         return found.withBans(bans).withFixedPlacements(holds.toList());

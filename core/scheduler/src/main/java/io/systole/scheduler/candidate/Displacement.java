@@ -5,7 +5,6 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.Need;
 import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.placement.BanReason;
@@ -56,16 +55,13 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                         .flatMap(node ->
                                 on(node, resource, needed, sparesDependant, review).stream())
                         .toList();
+        var mildest =
+                Comparator.comparing((Displacement it) -> it.others.getLast(), BY_IMPORTANCE)
+                        .thenComparingInt(it -> it.others.size());
         return all.stream()
                 .filter(it -> it.others.isEmpty())
                 .findFirst()
-                .or(() ->
-                        all.stream()
-                                .min(
-                                        Comparator.comparing(
-                                                        (Displacement it) -> it.others.getLast(),
-                                                        BY_IMPORTANCE)
-                                                .thenComparingInt(it -> it.others.size())));
+                .or(() -> all.stream().min(mildest));
     }
 
     /// Whether nothing speaks against the node but its room, and a ban because the resource could not start.
@@ -94,9 +90,8 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
         Utilization room = Utilization.read(node.utilization());
 
         var others = new ArrayList<Primitive>();
-        for (Resource any : review.situation().inventory().all())
-            if (any instanceof Primitive it
-                    && review.assignment().node(it).equals(Optional.of(node))) {
+        for (Primitive it : review.situation().inventory().primitives())
+            if (review.assignment().isOn(it, node)) {
                 if ((!needed.contains(it) || isReplaceable(it, resource, node, review))
                         && isFree(it, review)
                         && isLessUrgent(it, resource, node, sparesDependant, review))

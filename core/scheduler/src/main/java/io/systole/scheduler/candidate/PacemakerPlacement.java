@@ -1,6 +1,5 @@
 package io.systole.scheduler.candidate;
 
-import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.ConstraintIndex;
@@ -56,15 +55,13 @@ public final class PacemakerPlacement {
         // Collect Pacemaker's nodes by the name of the resource, without its instance number.
         var byName = new HashMap<String, List<Node>>();
         for (Resource top : pacemakers.topLevel())
-            top.forEachPrimitive(it ->
-                    pacemakers
-                            .node(it)
-                            .map(Node::name)
-                            .map(NodeName::value)
-                            .flatMap(situation.inventory()::node)
-                            .ifPresent(
-                                    byName.computeIfAbsent(it.plainName(), _ -> new ArrayList<>(1))
-                                            ::add));
+            for (Primitive it : top.primitives()) {
+                var named = byName.computeIfAbsent(it.plainName(), _ -> new ArrayList<>(1));
+                pacemakers
+                        .node(it)
+                        .flatMap(node -> situation.inventory().node(node.name().value()))
+                        .ifPresent(named::add);
+            }
         for (Resource top : own.topLevel())
             if (top instanceof Clone clone && !clone.isUnique()) readInstances(clone, byName);
             else

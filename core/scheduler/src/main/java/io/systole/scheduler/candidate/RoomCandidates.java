@@ -6,7 +6,6 @@ import io.systole.scheduler.hold.HoldPlanner;
 import io.systole.scheduler.hold.RoomByMigration;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.BanReason;
@@ -16,7 +15,6 @@ import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.replanning.AvailableNodes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// Proposes fixed placements and bans for alternative plans, when a plan leaves a resource without enough capacity.
 /// `ReplanningLoop` plans with each proposal, and keeps the new plan if it costs less. *Room* is the free utilization
@@ -61,8 +59,7 @@ public final class RoomCandidates {
             for (Primitive it : situation.runningOn(node))
                 if (review.running().canBeHeld(it)
                         && !review.running().settlesMigration(it)
-                        && (crowdedOut.contains(it)
-                                || assignment.node(it).equals(Optional.of(node))))
+                        && (crowdedOut.contains(it) || assignment.isOn(it, node)))
                     placements.add(new DirectedMove(it, node, purpose));
         return assignment.holds().with(placements, /* moreBans= */ List.of());
     }
@@ -103,10 +100,8 @@ public final class RoomCandidates {
         var review = planner.review(analysis);
         var nodes = new AvailableNodes(review);
         var bans = new ArrayList<Holds.Ban>();
-        for (Resource resource : analysis.situation().inventory().all())
-            if (resource instanceof Primitive it
-                    && analysis.assignment().node(it).isEmpty()
-                    && awaitsPromotion(it, analysis))
+        for (Primitive it : analysis.situation().inventory().primitives())
+            if (analysis.assignment().node(it).isEmpty() && awaitsPromotion(it, analysis))
                 for (Node node : analysis.situation().inventory().nodes())
                     if (!nodes.hasRoom(it, node))
                         bans.add(new Holds.Ban(it, node, new BanReason.NoRoom()));
@@ -119,11 +114,9 @@ public final class RoomCandidates {
         return !situation.isServing(resource)
                 && analysis.constraints().primaries(resource).stream()
                         .filter(it -> it.score().isInfinity() && it.primaryRole() == Role.PROMOTED)
-                        .anyMatch(it ->
-                                it.primary().primitives().stream()
-                                        .filter(situation::isServing)
-                                        .noneMatch(instance ->
-                                                situation.of(instance).role() == Role.PROMOTED));
+                        .map(it -> it.primary().primitives().stream().filter(situation::isServing))
+                        .anyMatch(
+                                up -> up.noneMatch(it -> situation.of(it).role() == Role.PROMOTED));
     }
 
     /// Returns the present holds, changed by the [Displacement] for this resource if there is one.
@@ -139,8 +132,8 @@ public final class RoomCandidates {
         if (awaitsProbes(analysis)) return analysis.assignment().holds();
         var situation = analysis.situation();
         var bans = new ArrayList<Holds.Ban>();
-        for (Resource resource : situation.inventory().all())
-            if (resource instanceof Primitive it && hasUnusedRoom(it, analysis))
+        for (Primitive it : situation.inventory().primitives())
+            if (hasUnusedRoom(it, analysis))
                 for (Node node : situation.inventory().nodes())
                     bans.add(new Holds.Ban(it, node, new BanReason.CannotStart()));
         return analysis.assignment()

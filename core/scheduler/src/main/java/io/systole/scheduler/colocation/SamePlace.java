@@ -52,9 +52,7 @@ public final class SamePlace {
         if (node.kind() == Node.Kind.BUNDLE
                 && resource.isBundled()
                 && resource.top() instanceof Clone) return true;
-        return resource.meta("container-attribute-target")
-                .filter("host"::equalsIgnoreCase)
-                .isPresent();
+        return resource.usesHostAttributes();
     }
 
     /// Returns the node of the VM or container that runs the guest node; empty until that resource is placed.

@@ -21,6 +21,22 @@ public record Colocation(
         Role primaryRole,
         boolean influence,
         boolean explicit) {
+    /// Creates a colocation that is not configured. It applies to the same node, in any role.
+    public static Colocation implied(
+            String id, Resource dependent, Resource primary, Score score, boolean influence) {
+        Role any = Role.UNKNOWN;
+        return new Colocation(
+                id,
+                dependent,
+                primary,
+                score,
+                "#uname",
+                any,
+                any,
+                influence,
+                /* explicit= */ false);
+    }
+
     /// Returns the other side, for a resource to which this colocation applies. The resource's own side may be the resource
     /// itself, an ancestor, or another member of its group.
     public Resource partnerOf(Resource resource) {

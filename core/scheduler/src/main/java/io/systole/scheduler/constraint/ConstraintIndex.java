@@ -175,8 +175,8 @@ public final class ConstraintIndex {
     /// asymmetric cluster these include the nodes that no constraint names.
     public Map<String, List<NodeName>> fenceDeviceBans(Inventory inventory) {
         var bans = new LinkedHashMap<String, List<NodeName>>();
-        for (Resource resource : inventory.all())
-            if (resource instanceof Primitive it && it.isFenceDevice()) {
+        for (Primitive it : inventory.primitives())
+            if (it.isFenceDevice()) {
                 Predicate<Node> isBanned =
                         node ->
                                 score(it, node)

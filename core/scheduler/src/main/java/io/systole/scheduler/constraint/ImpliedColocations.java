@@ -1,6 +1,5 @@
 package io.systole.scheduler.constraint;
 
-import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
@@ -64,16 +63,15 @@ final class ImpliedColocations {
     private void ofBundle(Bundle bundle) {
         for (Bundle.Replica replica : bundle.replicas()) {
             of(replica.container());
-            replica.address()
-                    .ifPresent(address -> {
-                        of(address);
-                        add(
-                                "#ip-with-container",
-                                address,
-                                replica.container(),
-                                Score.INFINITY,
-                                /* influence= */ true);
-                    });
+            if (replica.address().orElse(null) instanceof Primitive address) {
+                of(address);
+                add(
+                        "#ip-with-container",
+                        address,
+                        replica.container(),
+                        Score.INFINITY,
+                        /* influence= */ true);
+            }
             replica.connection().ifPresent(this::of);
         }
         bundle.inner().ifPresent(this::of);
@@ -109,16 +107,6 @@ final class ImpliedColocations {
     /// @param influence whether the dependent's preferences affect the placement of the primary
     private void add(
             String id, Resource dependent, Resource primary, Score score, boolean influence) {
-        found.accept(
-                new Colocation(
-                        id,
-                        dependent,
-                        primary,
-                        score,
-                        ColocationReader.DEFAULT_ATTRIBUTE,
-                        /* dependentRole= */ Role.UNKNOWN,
-                        /* primaryRole= */ Role.UNKNOWN,
-                        influence,
-                        /* explicit= */ false));
+        found.accept(Colocation.implied(id, dependent, primary, score, influence));
     }
 }

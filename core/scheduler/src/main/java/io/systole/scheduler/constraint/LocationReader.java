@@ -54,14 +54,8 @@ final class LocationReader {
     private void readNamed(LocationDefinition definition, String id) {
         if (!targets.membersOf(id).isEmpty()) {
             readSets(definition, List.of(targets.setOf(id, Map.of())));
-        } else {
-            targets.find(id)
-                    .ifPresent(resource ->
-                            locate(
-                                    definition,
-                                    definition.attributes(),
-                                    resource,
-                                    /* groups= */ List.of()));
+        } else if (targets.find(id).orElse(null) instanceof Resource resource) {
+            locate(definition, definition.attributes(), resource, /* groups= */ List.of());
         }
     }
 
@@ -179,11 +173,7 @@ final class LocationReader {
     /// Returns a node attribute. With `container-attribute-target=host`, a guest node has the attributes of the host on
     /// which its VM or container now runs.
     private Optional<String> attributeFor(Resource resource, Node node, String attribute) {
-        boolean ofHost =
-                node.isGuest()
-                        && resource.meta("container-attribute-target")
-                                .filter("host"::equalsIgnoreCase)
-                                .isPresent();
+        boolean ofHost = node.isGuest() && resource.usesHostAttributes();
         if (!ofHost) return node.attribute(attribute);
         Optional<Primitive> launcher = node.launcher();
         if (launcher.isEmpty()) return Optional.empty();

@@ -159,17 +159,16 @@ final class MinimumOrders {
         if (to.isEmpty() || situation.of(user).active().contains(to.get())) return;
         for (Event first : ordering.firsts()) {
             if (!(first.resource().parent().orElse(null) instanceof Clone)) continue;
-            first.resource()
-                    .forEachPrimitive(server -> {
-                        if (!assignment.node(server).equals(to)) return;
-                        var start = new Event(server, first.task());
-                        // An instance that is up elsewhere moves here. That order is dropped if it
-                        // closes a cycle, which `YIELDS` allows.
-                        if (!serving.isUp(server, first.task()))
-                            orders.add(start, dependant, OrderFlag.PLAIN);
-                        else if (!situation.of(server).active().contains(to.get()))
-                            orders.add(start, dependant, OrderFlag.PLAIN, OrderFlag.YIELDS);
-                    });
+            for (Primitive server : first.resource().primitives()) {
+                if (!assignment.node(server).equals(to)) continue;
+                var start = new Event(server, first.task());
+                // An instance that is up elsewhere moves here. That order is dropped if it
+                // closes a cycle, which `YIELDS` allows.
+                if (!serving.isUp(server, first.task()))
+                    orders.add(start, dependant, OrderFlag.PLAIN);
+                else if (!situation.of(server).active().contains(to.get()))
+                    orders.add(start, dependant, OrderFlag.PLAIN, OrderFlag.YIELDS);
+            }
         }
     }
 

@@ -3,7 +3,6 @@ package io.systole.scheduler.drift;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
 import io.systole.model.Behavior;
-import io.systole.model.ExecutionStatus;
 import io.systole.model.Interval;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
@@ -93,22 +92,16 @@ public final class KeptChanges {
     private List<Difference> afterUnconfirmedChange(
             Primitive resource, Node node, HistoryEntry answer, int attempt) {
         if (answer.isPending()) return List.of(monitorOrReplace(resource, node, attempt));
-        if (answer.status() == ExecutionStatus.TIMED_OUT.code())
-            return List.of(monitorOrReplace(resource, node, attempt + 1));
+        if (answer.hasTimedOut()) return List.of(monitorOrReplace(resource, node, attempt + 1));
         // The change monitor has not found the resource. `doubt` is present if that result is
         // inconclusive; otherwise the resource is replaced. If the confirmation has found the
         // resource since (WITHDRAWN), the change monitor is repeated.
-        return List.of(
-                situation
-                        .of(resource)
-                        .change()
-                        .doubt()
-                        .filter(_ -> !situation.of(resource).failed())
-                        .map(doubt ->
-                                doubt.stage() == InconclusiveChange.Stage.WITHDRAWN
-                                        ? monitorOrReplace(resource, node, attempt + 1)
-                                        : new Difference.Inconclusive(resource, node, doubt))
-                        .orElseGet(() -> new Difference.Replaced(resource, node)));
+        var doubt = situation.of(resource).change().doubt();
+        if (doubt.isEmpty() || situation.of(resource).failed())
+            return List.of(new Difference.Replaced(resource, node));
+        if (doubt.get().stage() == InconclusiveChange.Stage.WITHDRAWN)
+            return List.of(monitorOrReplace(resource, node, attempt + 1));
+        return List.of(new Difference.Inconclusive(resource, node, doubt.get()));
     }
 
     /// Whether the only remaining failure is that of the confirmation monitor. A stop has ended this monitor, but its "not

@@ -25,10 +25,8 @@ record ApparentObstacles(DecidedPlan decided) {
                     && ids.contains(it.attribute("rsc", "")))
                 it.attribute("node")
                         .filter(name -> !name.isBlank() && decided.inventory.node(name).isEmpty())
-                        .ifPresent(name ->
-                                found.add(
-                                        new Reason.UnknownNode(it.id(), new NodeName(name))
-                                                .asLeaf()));
+                        .map(name -> new Reason.UnknownNode(it.id(), new NodeName(name)).asLeaf())
+                        .ifPresent(found::add);
         Node node = decided.place(primitive).orElse(null);
         if (node == null || !primitive.isUnique() || decided.isLeftAlone(primitive)) return found;
         String name = primitive.plainName();

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// A tree that explains a decision: a [Reason], and the causes of that reason. The leaves are what an operator can change, such
@@ -27,6 +28,11 @@ public record Cause(Reason reason, List<Cause> because) {
     /// Returns this cause and all beneath it, each before its own causes.
     public Stream<Cause> all() {
         return Stream.concat(Stream.of(this), because.stream().flatMap(Cause::all));
+    }
+
+    /// Whether any reason beneath this cause matches.
+    public boolean isDueTo(Predicate<Reason> which) {
+        return reasons(because).stream().anyMatch(which);
     }
 
     public static List<Reason> reasons(List<Cause> causes) {
@@ -84,15 +90,14 @@ public record Cause(Reason reason, List<Cause> because) {
     /// Drops a cause that says that another node has a higher score (`Outweighed`), if an earlier cause already rules out
     /// the node. Such a cause is kept if the other node's score is INFINITY, which no request can outweigh.
     private static List<Cause> withoutMootScores(List<Cause> causes) {
-        return causes.stream()
-                .filter(cause ->
-                        !(cause.reason instanceof Reason.Outweighed it)
-                                || it.otherScore().isInfinity()
-                                || causes.stream()
-                                        .takeWhile(earlier -> !earlier.equals(cause))
-                                        .noneMatch(
-                                                earlier -> NodeObstacles.excludes(earlier.reason)))
-                .toList();
+        var kept = new ArrayList<Cause>();
+        for (Cause cause : causes) {
+            boolean isFinite =
+                    cause.reason instanceof Reason.Outweighed it && !it.otherScore().isInfinity();
+            var earlier = causes.stream().takeWhile(it -> !it.equals(cause)).map(Cause::reason);
+            if (!isFinite || earlier.noneMatch(NodeObstacles::excludes)) kept.add(cause);
+        }
+        return kept;
     }
 
     /// Whether this cause only leads to its own causes, so that an outline drops it first. Such causes are an outcome that

@@ -126,34 +126,18 @@ final class CauseSearch {
     /// change that is stuck, or a resource that is not healthy afterwards or is busy itself, gets only the first kind.
     List<Cause> delays(Primitive primitive) {
         Outcome outcome = decided.outcome(primitive);
-        var service =
-                situation
-                        .of(primitive)
-                        .health()
-                        .serviceWait()
-                        .or(() ->
-                                Optional.ofNullable(
-                                        decided.deferred().serviceWaits().get(primitive.baseId())));
-        if (service.isPresent())
+        String name = outcome.name();
+        var service = situation.of(primitive).health().serviceWait().orElse(null);
+        if (service == null) service = decided.deferred().serviceWaits().get(primitive.baseId());
+        if (service != null)
             return List.of(
-                    new Reason.WaitsForService(
-                                    outcome.name(), service.get().resource(), service.get().until())
-                            .asLeaf());
-        Optional<Reason> boot =
-                situation
-                        .hostWait()
-                        .filter(_ -> outcome.is(Verb.START))
-                        .<Reason>map(it ->
-                                new Reason.WaitsForHosts(outcome.name(), it.hosts(), it.until()))
-                        .or(() ->
-                                Optional.ofNullable(
-                                                decided.deferred()
-                                                        .bootWaits()
-                                                        .get(primitive.baseId()))
-                                        .map(it ->
-                                                new Reason.WaitsForBoots(
-                                                        outcome.name(), it.booting(), it.limit())));
-        if (boot.isPresent()) return List.of(boot.get().asLeaf());
+                    new Reason.WaitsForService(name, service.resource(), service.until()).asLeaf());
+        var hosts = situation.hostWait().orElse(null);
+        if (hosts != null && outcome.is(Verb.START))
+            return List.of(new Reason.WaitsForHosts(name, hosts.hosts(), hosts.until()).asLeaf());
+        var boot = decided.deferred().bootWaits().get(primitive.baseId());
+        if (boot != null)
+            return List.of(new Reason.WaitsForBoots(name, boot.booting(), boot.limit()).asLeaf());
         boolean hasUnconfirmedFailure =
                 situation.unconfirmedFailures().stream()
                         .anyMatch(it -> it.isOpen() && it.resource() == primitive);
@@ -162,7 +146,6 @@ final class CauseSearch {
                 || !outcome.healthy()
                 || decided.busy.contains(primitive)) return List.of();
         var found = new ArrayList<Cause>();
-        String name = outcome.name();
         var awaited =
                 decided.analysis.chosen(primitive).stream()
                         .filter(it -> !outcome.is(Verb.MIGRATE) || it.is(Task.MIGRATE_TO))
@@ -282,40 +265,29 @@ final class CauseSearch {
         // The resource is held because of the state of another one, so explain that one's outcome.
         if (related != hold.resource() && !spares) return outcomeCauses(related);
         // Otherwise explain what would have happened in the last round without this hold.
-        return decided.without(hold).stream()
-                .map(earlier ->
-                        new Reason.Spared(earlier.outcome(related))
-                                .causedBy(
-                                        new CauseSearch(earlier, maxDepth - path.size())
-                                                .outcomeCauses(related)))
-                .toList();
+        DecidedPlan earlier = decided.without(hold).orElse(null);
+        if (earlier == null) return List.of();
+        var why = new CauseSearch(earlier, maxDepth - path.size()).outcomeCauses(related);
+        return List.of(new Reason.Spared(earlier.outcome(related)).causedBy(why));
     }
 
     /// Explains a hold on a resource that would have to swap hosts with others for lack of room; empty for any other.
     /// The round before the hold shows the resource's target, and which resources would have had to leave it but now stay.
     private List<Cause> swapCauses(Hold hold) {
         Primitive resource = hold.resource();
-        for (DecidedPlan earlier : decided.without(hold).stream().toList())
-            for (Node target : earlier.place(resource).stream().toList()) {
-                var shortages = new RoomCauses(decided).shortages(resource, target);
-                var leaving =
-                        situation.runningOn(target).stream()
-                                .filter(it ->
-                                        !earlier.isPlaced(it, target)
-                                                && decided.isPlaced(it, target))
-                                .map(Primitive::plainName)
-                                .toList();
-                String name = resource.plainName();
-                if (!shortages.isEmpty() && !leaving.isEmpty())
-                    return List.of(
-                            new Reason.WaitsForRoom(name, target.name(), leaving)
-                                    .causedBy(
-                                            List.of(
-                                                    new Reason.NoRoom(
-                                                                    name, target.name(), shortages)
-                                                            .asLeaf())));
-            }
-        return List.of();
+        DecidedPlan earlier = decided.without(hold).orElse(null);
+        if (earlier == null || earlier.place(resource).isEmpty()) return List.of();
+        Node target = earlier.place(resource).orElseThrow();
+        var shortages = new RoomCauses(decided).shortages(resource, target);
+        var leaving =
+                situation.runningOn(target).stream()
+                        .filter(it -> !earlier.isPlaced(it, target) && decided.isPlaced(it, target))
+                        .map(Primitive::plainName)
+                        .toList();
+        if (shortages.isEmpty() || leaving.isEmpty()) return List.of();
+        String name = resource.plainName();
+        var noRoom = List.of(new Reason.NoRoom(name, target.name(), shortages).asLeaf());
+        return List.of(new Reason.WaitsForRoom(name, target.name(), leaving).causedBy(noRoom));
     }
 
     private List<Cause> outcomeCauses(Primitive primitive) {

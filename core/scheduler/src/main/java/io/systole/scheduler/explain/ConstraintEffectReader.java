@@ -49,22 +49,12 @@ record ConstraintEffectReader(DecidedPlan decided) {
     /// run. One with a negative score is also idle while its primary does not run.
     private ConstraintEffects.State state(
             Colocation colocation, Time time, Map<Side, Set<String>> placesBySide) {
-        Set<String> ofDependent =
-                placesBySide.computeIfAbsent(
-                        new Side(
-                                colocation.dependent(),
-                                colocation.dependentRole(),
-                                colocation.attribute(),
-                                time),
-                        this::places);
-        Set<String> ofPrimary =
-                placesBySide.computeIfAbsent(
-                        new Side(
-                                colocation.primary(),
-                                colocation.primaryRole(),
-                                colocation.attribute(),
-                                time),
-                        this::places);
+        String attribute = colocation.attribute();
+        var dependent =
+                new Side(colocation.dependent(), colocation.dependentRole(), attribute, time);
+        var primary = new Side(colocation.primary(), colocation.primaryRole(), attribute, time);
+        Set<String> ofDependent = placesBySide.computeIfAbsent(dependent, this::places);
+        Set<String> ofPrimary = placesBySide.computeIfAbsent(primary, this::places);
         boolean isApart = colocation.score().isNegative();
         if (ofDependent.isEmpty() || (isApart && ofPrimary.isEmpty()))
             return ConstraintEffects.State.IDLE;
@@ -135,9 +125,8 @@ record ConstraintEffectReader(DecidedPlan decided) {
     /// Returns the instances that end up promoted without a positive promotion score from their agent.
     List<String> forcedPromotions() {
         var found = new ArrayList<String>();
-        for (Resource resource : decided.inventory.all())
-            if (resource instanceof Primitive instance
-                    && role(instance, Time.AFTER) == Role.PROMOTED)
+        for (Primitive instance : decided.inventory.primitives())
+            if (role(instance, Time.AFTER) == Role.PROMOTED)
                 nodes(instance, Time.AFTER)
                         .map(node -> RoleCauses.score(decided, instance, node))
                         .filter(it -> it.score().map(score -> score.points() <= 0).orElse(true))

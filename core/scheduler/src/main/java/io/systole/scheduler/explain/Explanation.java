@@ -280,17 +280,11 @@ public final class Explanation {
 
     /// Whether the resource is part of a bundle of which another replica keeps running.
     public boolean isSpareReplica(String resource) {
-        return situation
-                .inventory()
-                .resource(resource)
-                .map(Resource::topIncludingBundle)
-                .filter(it ->
-                        it instanceof Bundle bundle
-                                && bundle.replicas().stream()
-                                        .map(replica -> decided().outcome(replica.container()))
-                                        .anyMatch(container ->
-                                                container.healthy() && !container.disturbed()))
-                .isPresent();
+        var top = situation.inventory().resource(resource).map(Resource::topIncludingBundle);
+        return top.orElse(null) instanceof Bundle bundle
+                && bundle.replicas().stream()
+                        .map(replica -> decided().outcome(replica.container()))
+                        .anyMatch(container -> container.healthy() && !container.disturbed());
     }
 
     /// Returns the plan's impact on all running resources, with the causes in brief.

@@ -8,6 +8,7 @@ import io.systole.cib.rule.RuleEvaluator;
 import io.systole.cib.rule.RuleText;
 import io.systole.model.ForeignText;
 import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
 import io.systole.model.Score;
 import io.systole.model.SpellingSuggestion;
 import io.systole.scheduler.constraint.ConstraintIndex;
@@ -85,16 +86,14 @@ final class LocationOrigins {
                 .flatMap(it -> index.locations(it).stream())
                 .filter(it -> it.discovery() == ResourceDiscovery.EXCLUSIVE)
                 .distinct()
-                .map(it ->
-                        new Reason.Confined(
-                                        resource.plainName(),
-                                        it.id(),
-                                        it.nodeScores().stream()
-                                                .filter(nodeScore ->
-                                                        !nodeScore.score().isNegative())
-                                                .map(nodeScore -> nodeScore.node().name())
-                                                .toList())
-                                .asLeaf())
+                .map(it -> new Reason.Confined(resource.plainName(), it.id(), allowed(it)).asLeaf())
+                .toList();
+    }
+
+    private static List<NodeName> allowed(Location location) {
+        return location.nodeScores().stream()
+                .filter(it -> !it.score().isNegative())
+                .map(it -> it.node().name())
                 .toList();
     }
 

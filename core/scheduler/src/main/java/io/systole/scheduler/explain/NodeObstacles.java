@@ -294,27 +294,21 @@ final class NodeObstacles {
     /// Explains the bans that an earlier planning round has added for the resource and the node.
     private List<Cause> replanningBanCauses(Resource resource, Node node, Reason.Banned banned) {
         var found = new ArrayList<Cause>();
+        String name = resource.plainName();
         for (Holds.Ban ban : assignment.holds().bans()) {
             if (ban.resource() != resource || ban.node() != node) continue;
             if (ban.reason() instanceof BanReason.Unfit(var defect))
-                found.add(new Reason.HostUnfit(resource.plainName(), node.name(), defect).asLeaf());
+                found.add(new Reason.HostUnfit(name, node.name(), defect).asLeaf());
             if (ban.reason() instanceof BanReason.DiskOutdated(var disk))
                 found.add(
-                        new Reason.DiskOutdated(
-                                        resource.plainName(),
-                                        disk.target(),
-                                        disk.defined(),
-                                        disk.used())
+                        new Reason.DiskOutdated(name, disk.target(), disk.defined(), disk.used())
                                 .asLeaf());
             // A cheaper plan has given the resource's place on the node to other resources.
             if (ban.reason() instanceof BanReason.Displaced)
                 found.add(banned.causedBy(new RoomCauses(decided).newcomers(resource, node)));
             if (ban.reason() instanceof BanReason.Shutdown)
                 found.add(
-                        new Reason.NotLive(
-                                        resource.plainName(),
-                                        ban.reason().describe(),
-                                        /* unset= */ false)
+                        new Reason.NotLive(name, ban.reason().describe(), /* unset= */ false)
                                 .asLeaf());
             ban.reason().relatedResource().map(search::kept).ifPresent(found::addAll);
         }
@@ -391,30 +385,23 @@ final class NodeObstacles {
     /// to avoid the node, or is there and must be kept apart.
     List<Cause> dependent(Resource resource, Node node, Colocation colocation) {
         Resource partner = colocation.dependent();
-        if (colocation.score().isNegative())
-            return colocation.score().isMandatory()
-                            && partner.primitives().stream()
-                                    .anyMatch(it -> decided.isPlaced(it, node))
-                    ? List.of(
-                            new Reason.PartnerThere(
-                                            resource.plainName(),
-                                            node.name(),
-                                            partner.plainName(),
-                                            ResourceLink.of(colocation))
-                                    .asLeaf())
+        String name = resource.plainName();
+        var link = ResourceLink.of(colocation);
+        if (colocation.score().isNegative()) {
+            boolean isThere =
+                    partner.primitives().stream().anyMatch(it -> decided.isPlaced(it, node));
+            var reason = new Reason.PartnerThere(name, node.name(), partner.plainName(), link);
+            return colocation.score().isMandatory() && isThere
+                    ? List.of(reason.asLeaf())
                     : List.of();
+        }
         var why = new ArrayList<Cause>();
         for (Primitive part : partner.primitives())
             if (why.isEmpty() && !decided.isPlaced(part, node)) {
                 why.addAll(search.against(part, node));
                 why.removeIf(it -> isPreference(it.reason()));
             }
-        var barred =
-                new Reason.PartnerBarred(
-                        resource.plainName(),
-                        node.name(),
-                        partner.plainName(),
-                        ResourceLink.of(colocation));
+        var barred = new Reason.PartnerBarred(name, node.name(), partner.plainName(), link);
         return why.isEmpty() ? why : List.of(new Cause(barred, why));
     }
 
@@ -455,14 +442,13 @@ final class NodeObstacles {
         var skipped =
                 decided.skippedMove(primitive)
                         .filter(it -> !here.equals(there) || it.node().equals(node.name()));
-        if (skipped.isPresent())
-            return skipped.map(it ->
-                    new Reason.MerePreference(
-                                    it.resource(),
-                                    node.name(),
-                                    it.partner(),
-                                    ScorePart.positiveConstraints(scores, node))
-                            .asLeaf());
+        if (skipped.isPresent()) {
+            var move = skipped.get();
+            var parts = ScorePart.positiveConstraints(scores, node);
+            var reason =
+                    new Reason.MerePreference(move.resource(), node.name(), move.partner(), parts);
+            return Optional.of(reason.asLeaf());
+        }
         if (!here.equals(there))
             return Optional.of(new Reason.PlacedEarlier(name, chosen.name()).asLeaf());
         var by = tieBreak(primitive, chosen);

@@ -71,10 +71,8 @@ final class OwnCauses {
         if (!assignment.isManaged(primitive)) found.addAll(unmanaged(primitive));
         situation
                 .storageOutage(primitive)
-                .ifPresent(it ->
-                        found.add(
-                                new Reason.WaitsForStorage(name, it.storage(), it.describe())
-                                        .asLeaf()));
+                .map(it -> new Reason.WaitsForStorage(name, it.storage(), it.describe()).asLeaf())
+                .ifPresent(found::add);
         if (inventory.options().isShutDown()) found.add(new Reason.ClusterShutDown().asLeaf());
         else if (inventory.options().stopAll()) found.add(new Reason.EverythingStopped().asLeaf());
         if (primitive.targetRole() == Role.STOPPED)
@@ -113,14 +111,11 @@ final class OwnCauses {
     /// Without fencing, the plan assumes that it has stopped. Instances of anonymous clones get no warning.
     List<Cause> unfenced(Primitive primitive) {
         if (inventory.options().fencingEnabled() || !primitive.isUnique()) return List.of();
+        String name = primitive.plainName();
         return inventory.nodes().stream()
                 .filter(node -> wasRunningWhenLost(primitive, node))
-                .map(node ->
-                        new Reason.MayStillRun(
-                                        primitive.plainName(),
-                                        node.name(),
-                                        /* maintenance= */ false)
-                                .asLeaf())
+                .map(node -> new Reason.MayStillRun(name, node.name(), /* maintenance= */ false))
+                .map(Reason::asLeaf)
                 .toList();
     }
 

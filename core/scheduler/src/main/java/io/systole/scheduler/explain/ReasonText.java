@@ -246,14 +246,12 @@ final class ReasonText {
                     name
                             + (by.points().isNegative() ? " must not" : " should")
                             + " be promoted on %s: %s".formatted(node, by.describe());
-            case Reason.PromotionScore(var name, var node, var attribute, var score) ->
-                    "the agent of %s has set %s on %s (the node attribute %s)"
-                            .formatted(
-                                    name,
-                                    score.map(it -> "the promotion score " + it)
-                                            .orElse("no promotion score"),
-                                    node,
-                                    attribute);
+            case Reason.PromotionScore(var name, var node, var attribute, var score) -> {
+                var what =
+                        score.map(it -> "the promotion score " + it).orElse("no promotion score");
+                yield "the agent of %s has set %s on %s (the node attribute %s)"
+                        .formatted(name, what, node, attribute);
+            }
             case Reason.Outranked(var name, var node, var other, var score, var better, var most) ->
                     "%s is promoted on %s (%s points in all) rather than on %s (%s), and promoted-max is %d"
                             .formatted(name, other, better, node, score, most);

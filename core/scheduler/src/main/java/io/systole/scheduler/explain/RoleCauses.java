@@ -151,10 +151,7 @@ final class RoleCauses {
     /// history knows the instance is tried first. With `container-attribute-target=host` the attribute is on the
     /// container's host.
     static Reason.PromotionScore score(DecidedPlan decided, Primitive instance, Node node) {
-        boolean usesHostAttribute =
-                instance.meta("container-attribute-target")
-                        .filter("host"::equalsIgnoreCase)
-                        .isPresent();
+        boolean usesHostAttribute = instance.usesHostAttributes();
         Node where =
                 node.launcher()
                         .filter(_ -> usesHostAttribute)

@@ -39,17 +39,14 @@ final class StayCauses {
         var against =
                 parts.stream().filter(it -> it.isConstraint() && it.points().isNegative()).toList();
         // Constraints speak against this node, but the positive parts of its score outweigh them.
-        if (primitive.isUnique() && !against.isEmpty() && !scores.of(node).isNegative())
+        if (primitive.isUnique() && !against.isEmpty() && !scores.of(node).isNegative()) {
+            var positive =
+                    ScorePart.merged(
+                            parts.stream().filter(it -> it.points().points() > 0).toList());
             found.add(
-                    new Reason.Overruled(
-                                    primitive.plainName(),
-                                    node.name(),
-                                    against,
-                                    ScorePart.merged(
-                                            parts.stream()
-                                                    .filter(it -> it.points().points() > 0)
-                                                    .toList()))
+                    new Reason.Overruled(primitive.plainName(), node.name(), against, positive)
                             .asLeaf());
+        }
         if (!found.isEmpty()) return found;
         List<ScorePart> favouring =
                 primitive.isUnique() ? ScorePart.positiveConstraints(scores, node) : List.of();
@@ -72,16 +69,13 @@ final class StayCauses {
     List<Reason.InVain> preferredElsewhere(Primitive primitive, Node node) {
         var scores = assignment.scores(leader(primitive));
         Score here = ScorePart.sum(ScorePart.positiveConstraints(scores, node));
-        return scores.nodes().stream()
-                .map(other ->
-                        new Reason.InVain(
-                                primitive.plainName(),
-                                other.name(),
-                                ScorePart.positiveConstraints(scores, other)))
-                .filter(it ->
-                        primitive.isUnique()
-                                && ScorePart.sum(it.contributions()).compareTo(here) > 0)
-                .toList();
+        var found = new ArrayList<Reason.InVain>();
+        for (Node other : scores.nodes()) {
+            var parts = ScorePart.positiveConstraints(scores, other);
+            if (primitive.isUnique() && ScorePart.sum(parts).compareTo(here) > 0)
+                found.add(new Reason.InVain(primitive.plainName(), other.name(), parts));
+        }
+        return found;
     }
 
     /// Returns the resource whose scores have decided the node: the first member if the primitive runs with its group, otherwise

@@ -50,7 +50,7 @@ final class FencingConsequences {
         for (Action action : List.copyOf(draft.actionsOf(resource))) {
             // An evacuation must come before the fencing. Other migrations start nothing new, so
             // they need not wait for it either.
-            if (isMigration(action) && assignment.of(node).isBeingEvacuated()) continue;
+            if (action.task().isMigration() && assignment.of(node).isBeingEvacuated()) continue;
             if (action.prerequisite() == Prerequisite.FENCING) {
                 draft.order(side(fence), side(action), OrderFlag.PLAIN);
             } else if (action.prerequisite() == Prerequisite.QUORUM && action.is(Task.START)) {
@@ -61,10 +61,6 @@ final class FencingConsequences {
                     draft.order(side(fence), side(action), OrderFlag.PLAIN, OrderFlag.GATE);
             }
         }
-    }
-
-    private static boolean isMigration(Action action) {
-        return action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
     }
 
     /// Whether the node's history shows the state of the resource. For an anonymous instance, its parent's state counts,

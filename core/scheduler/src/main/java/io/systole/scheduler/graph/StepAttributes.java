@@ -3,7 +3,6 @@ package io.systole.scheduler.graph;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.Collective;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -44,12 +43,11 @@ final class StepAttributes {
         addParameters(action, attributes);
         if (action.is(Task.MIGRATE_TO))
             action.primitive().ifPresent(vm -> addThrottle(vm, attributes));
-        action.meta()
-                .forEach((name, value) -> putMeta(attributes, name, value, /* overwrite= */ false));
+        action.meta().forEach((name, value) -> putMetaIfAbsent(attributes, name, value));
         if (addressed && action.node().isPresent()) {
             Node node = action.node().get();
-            putMeta(attributes, "on_node", node.name().value(), /* overwrite= */ false);
-            putMeta(attributes, "on_node_uuid", node.id(), /* overwrite= */ false);
+            putMetaIfAbsent(attributes, "on_node", node.name().value());
+            putMetaIfAbsent(attributes, "on_node_uuid", node.id());
         }
         action.resource().ifPresent(resource -> addOfAncestors(resource, attributes));
         if (action.node().isPresent()) addHost(action, attributes);
@@ -62,14 +60,12 @@ final class StepAttributes {
         if (action.resource().isEmpty()) return;
         Resource resource = action.resource().get();
         if (action.node().isEmpty() && !(resource instanceof Primitive)) return;
-        situation
-                .parameters(resource, action.node())
-                .forEach((name, value) ->
-                        attributes.putIfAbsent(
-                                name,
-                                name.equals("addr") && value.equals("#uname")
-                                        ? addressOf(resource, value)
-                                        : value));
+        for (var parameter : situation.parameters(resource, action.node()).entrySet()) {
+            String value = parameter.getValue();
+            if (parameter.getKey().equals("addr") && value.equals("#uname"))
+                value = addressOf(resource, value);
+            attributes.putIfAbsent(parameter.getKey(), value);
+        }
     }
 
     /// Extends `migrate_options`, so that a busy guest is throttled. Only `migrate_to` may get this value: the parameters
@@ -82,59 +78,40 @@ final class StepAttributes {
 
     /// Without an address of its own, a bundle's connection uses the address of the node on which the container runs.
     private String addressOf(Resource connection, String fallback) {
-        return connection instanceof Primitive primitive
-                ? primitive
-                        .launcher()
-                        .flatMap(container ->
-                                assignment
-                                        .node(container)
-                                        .or(() -> situation.currentNode(container)))
-                        .map(host -> host.name().value())
-                        .orElse(fallback)
-                : fallback;
+        if (!(connection instanceof Primitive primitive)) return fallback;
+        return primitive
+                .launcher()
+                .flatMap(it -> assignment.node(it).or(() -> situation.currentNode(it)))
+                .map(host -> host.name().value())
+                .orElse(fallback);
     }
 
     /// Adds a meta-attribute under its `CRM_meta_` name. As in Pacemaker, names with `#` or `:` are left out.
-    ///
-    /// @param overwrite whether the value replaces one that is already there
-    private static void putMeta(
-            Map<String, String> attributes, String name, String value, boolean overwrite) {
+    private static void putMetaIfAbsent(Map<String, String> attributes, String name, String value) {
         if (name.indexOf('#') >= 0 || name.indexOf(':') >= 0) return;
-        String key = "CRM_meta_" + name.replace('-', '_');
-        if (overwrite) attributes.put(key, value);
-        else attributes.putIfAbsent(key, value);
+        attributes.putIfAbsent("CRM_meta_" + name.replace('-', '_'), value);
+    }
+
+    /// Sets a value that the scheduler has derived. It replaces a configured one.
+    private static void putMeta(Map<String, String> attributes, String name, Object value) {
+        attributes.put("CRM_meta_" + name, value.toString());
     }
 
     /// Adds the attributes of the resource and each of its ancestors.
     private void addOfAncestors(Resource resource, Map<String, String> attributes) {
-        Optional<Resource> at = Optional.of(resource);
-        while (at.isPresent()) {
-            switch (at.get()) {
+        for (Resource owner : resource.lineage()) {
+            switch (owner) {
                 case Primitive primitive -> addOfPrimitive(primitive, attributes);
                 case Clone clone -> addOfClone(clone, attributes);
                 case Group _, Bundle _ -> {}
             }
-            at = at.get().parent().map(Collective.class::cast);
         }
     }
 
     private static void addOfPrimitive(Primitive primitive, Map<String, String> attributes) {
-        primitive
-                .instanceNumber()
-                .ifPresent(number ->
-                        putMeta(
-                                attributes,
-                                "clone",
-                                Integer.toString(number),
-                                /* overwrite= */ true));
-        primitive
-                .meta("remote-node")
-                .ifPresent(
-                        guest -> putMeta(attributes, "remote_node", guest, /* overwrite= */ true));
-        primitive
-                .launcher()
-                .ifPresent(launcher ->
-                        putMeta(attributes, "container", launcher.id(), /* overwrite= */ true));
+        primitive.instanceNumber().ifPresent(number -> putMeta(attributes, "clone", number));
+        primitive.meta("remote-node").ifPresent(guest -> putMeta(attributes, "remote_node", guest));
+        primitive.launcher().ifPresent(launcher -> putMeta(attributes, "container", launcher.id()));
         externalAddress(primitive)
                 .ifPresent(address -> attributes.put("pcmk_external_ip", address));
     }
@@ -151,35 +128,15 @@ final class StepAttributes {
 
     private static void addOfClone(Clone clone, Map<String, String> attributes) {
         var copies = clone.copies();
-        putMeta(
-                attributes,
-                "globally_unique",
-                Boolean.toString(clone.isUnique()),
-                /* overwrite= */ true);
-        putMeta(
-                attributes,
-                "notify",
-                Boolean.toString(clone.options().notifies()),
-                /* overwrite= */ true);
-        putMeta(attributes, "clone_max", Integer.toString(copies.max()), /* overwrite= */ true);
-        putMeta(
-                attributes,
-                "clone_node_max",
-                Integer.toString(copies.perNode()),
-                /* overwrite= */ true);
+        putMeta(attributes, "globally_unique", clone.isUnique());
+        putMeta(attributes, "notify", clone.options().notifies());
+        putMeta(attributes, "clone_max", copies.max());
+        putMeta(attributes, "clone_node_max", copies.perNode());
         if (!clone.isPromotable()) return;
         // Older agents know only the names with "master".
         for (String prefix : new String[] {"promoted", "master"}) {
-            putMeta(
-                    attributes,
-                    prefix + "_max",
-                    Integer.toString(copies.promotedMax()),
-                    /* overwrite= */ true);
-            putMeta(
-                    attributes,
-                    prefix + "_node_max",
-                    Integer.toString(copies.promotedPerNode()),
-                    /* overwrite= */ true);
+            putMeta(attributes, prefix + "_max", copies.promotedMax());
+            putMeta(attributes, prefix + "_node_max", copies.promotedPerNode());
         }
     }
 
@@ -189,12 +146,7 @@ final class StepAttributes {
         if (host.isEmpty()) return;
         action.resource()
                 .flatMap(resource -> resource.meta("container-attribute-target"))
-                .ifPresent(target ->
-                        putMeta(
-                                attributes,
-                                "container_attribute_target",
-                                target,
-                                /* overwrite= */ true));
-        putMeta(attributes, "physical_host", host.get().name().value(), /* overwrite= */ true);
+                .ifPresent(target -> putMeta(attributes, "container_attribute_target", target));
+        putMeta(attributes, "physical_host", host.get().name().value());
     }
 }

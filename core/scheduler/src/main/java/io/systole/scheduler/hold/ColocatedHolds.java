@@ -21,8 +21,6 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Extends each hold to the resources that run on the same node and must stay together with the held one.
 record ColocatedHolds(RunningResources running) {
@@ -115,17 +113,13 @@ record ColocatedHolds(RunningResources running) {
     /// run on the same node.
     private static List<Primitive> replicaParts(Primitive held) {
         if (!(held.topIncludingBundle() instanceof Bundle bundle)) return List.of();
-        return bundle.replicas().stream()
-                .map(replica ->
-                        Stream.of(
-                                        Optional.of(replica.container()),
-                                        replica.address(),
-                                        replica.connection())
-                                .flatMap(Optional::stream)
-                                .toList())
-                .filter(parts -> parts.contains(held))
-                .findFirst()
-                .orElse(List.of());
+        for (var replica : bundle.replicas()) {
+            var parts = new ArrayList<>(List.of(replica.container()));
+            replica.address().ifPresent(parts::add);
+            replica.connection().ifPresent(parts::add);
+            if (parts.contains(held)) return parts;
+        }
+        return List.of();
     }
 
     /// Whether the colocation's dependent can use another instance of the clone instead of the held one. That is impossible if

@@ -72,8 +72,7 @@ record DeadlockResolver(
 
     /// Whether none of the resource's nodes shuts down. A hold would keep such a node from shutting down.
     private boolean mayStay(Primitive resource) {
-        return situation.of(resource).active().stream()
-                .noneMatch(node -> situation.of(node).shuttingDown());
+        return !situation.isOnLeavingNode(resource);
     }
 
     /// Directs the first member that has a temporary target there. If none has one, holds one member.

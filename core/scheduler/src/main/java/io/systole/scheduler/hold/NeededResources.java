@@ -32,7 +32,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -87,8 +86,7 @@ final class NeededResources {
         // There is nothing to hold if the plan interrupts and demotes nothing.
         if (Stream.concat(actions.keySet().stream(), withImpossibleStop.stream())
                 .noneMatch(it -> goesDown(it, /* fromPromoted= */ true))) return List.of();
-        for (Resource resource : situation.inventory().all())
-            if (resource instanceof Primitive primitive) toExamine.add(primitive);
+        for (Primitive primitive : situation.inventory().primitives()) toExamine.add(primitive);
         while (!toExamine.isEmpty()) {
             Primitive dependant = toExamine.poll();
             Set<Node> nodes = remainsOn(dependant);
@@ -184,7 +182,7 @@ final class NeededResources {
                 local.stream(),
                 instances.reversed().stream()
                         .filter(review.running()::isHealthy)
-                        .sorted(comparing(this::isOnNodeShuttingDown))
+                        .sorted(comparing(situation::isOnLeavingNode))
                         .limit(1));
     }
 
@@ -213,7 +211,7 @@ final class NeededResources {
         return lacking <= 0 || moving > lacking
                 ? List.of()
                 : leaving.stream()
-                        .sorted(comparing(this::isOnNodeShuttingDown))
+                        .sorted(comparing(situation::isOnLeavingNode))
                         .limit(lacking)
                         .toList();
     }
@@ -221,12 +219,6 @@ final class NeededResources {
     /// Whether the resource is a group that is only partly up, and so does not count for a minimum.
     private static boolean lacksMember(Resource resource, List<Primitive> up) {
         return resource instanceof Group group && !up.containsAll(group.members());
-    }
-
-    /// Whether the resource runs on a node that shuts down, where a hold does not last.
-    private boolean isOnNodeShuttingDown(Resource resource) {
-        return situation.of(resource).active().stream()
-                .anyMatch(node -> situation.of(node).shuttingDown());
     }
 
     /// Returns the resource's active primitives; with `promoted`, only the promoted ones.
@@ -284,7 +276,7 @@ final class NeededResources {
         var strength = isHeld ? Strength.KEEP_RUNNING : Strength.KEEP_NODE;
         boolean arrives =
                 isPlanned(dependant, Task.MIGRATE_FROM)
-                        && review.assignment().node(dependant).equals(Optional.of(node));
+                        && review.assignment().isOn(dependant, node);
         var reason =
                 new HoldReason.NeededBy(
                         dependant, node, situation.of(dependant).isLocationUncertain(), arrives);

@@ -2,7 +2,6 @@ package io.systole.scheduler.hold;
 
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.ClusterOptions;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -40,8 +39,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
     /// Returns the moves that make room for resources that are down only for lack of room. The highest priority comes first.
     public List<FixedPlacement> forStopped() {
         var holds = new ArrayList<FixedPlacement>();
-        if (review.situation().inventory().options().placement()
-                == ClusterOptions.PlacementStrategy.DEFAULT) return holds;
+        if (!review.situation().inventory().options().countsCapacity()) return holds;
         for (Resource resource : review.assignment().topLevel())
             if (resource instanceof Primitive it
                     && review.assignment().node(it).isEmpty()

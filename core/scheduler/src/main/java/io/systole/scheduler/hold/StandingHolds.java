@@ -3,7 +3,6 @@ package io.systole.scheduler.hold;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
@@ -25,8 +24,7 @@ import java.util.Optional;
 record StandingHolds(Situation situation, RunningResources running) {
     List<Hold> find() {
         var holds = new ArrayList<Hold>();
-        for (Resource resource : situation.inventory().all()) {
-            if (!(resource instanceof Primitive primitive)) continue;
+        for (Primitive primitive : situation.inventory().primitives()) {
             var activity = situation.of(primitive);
             MigrationState migration = activity.migration();
             if (mustCleanUpBeforeLeaving(primitive) && !mayWaitInACircle(primitive)) {

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /// A Pacemaker bundle: a set of identical containers, each optionally with an IP address and an instance of a primitive.
 public final class Bundle extends Collective {
@@ -32,20 +31,11 @@ public final class Bundle extends Collective {
 
     Bundle(
             int index,
-            String id,
             ResourceDefinition definition,
             Map<String, String> meta,
             Options options,
             int perHost) {
-        super(
-                index,
-                id,
-                definition,
-                /* parent= */ null,
-                meta,
-                options,
-                /* instanceNumber= */ OptionalInt.empty(),
-                /* removed= */ false);
+        super(index, definition, ResourceBuilder.Place.TOP, meta, options);
         this.perHost = perHost;
     }
 

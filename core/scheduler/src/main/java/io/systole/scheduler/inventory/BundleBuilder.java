@@ -38,20 +38,16 @@ final class BundleBuilder {
         // Lets the plan warn if fewer replicas are created than were requested.
         inventoryBuilder.noteCopies(definition.id(), layout.wanted(), layout.replicas());
         var meta = builder.meta(definition, /* parent= */ null);
-        var bundle =
-                inventoryBuilder.register(
-                        new Bundle(
-                                inventoryBuilder.resources().nextIndex(),
-                                definition.id(),
-                                definition,
-                                meta,
-                                builder.options(
-                                        definition,
-                                        /* parent= */ null,
-                                        meta,
-                                        layout.unique(),
-                                        /* promotable= */ false),
-                                layout.perHost()));
+        var options =
+                builder.options(
+                        definition,
+                        /* parent= */ null,
+                        meta,
+                        layout.unique(),
+                        /* promotable= */ false);
+        int index = inventoryBuilder.resources().nextIndex();
+        var bundle = new Bundle(index, definition, meta, options, layout.perHost());
+        inventoryBuilder.register(bundle);
         new Expansion(bundle, layout).expand();
         // Some of Pacemaker's rules ignore the nodes that were created after a resource. The count
         // is taken again here, so that it includes the bundle's own guest nodes.
@@ -148,17 +144,7 @@ final class BundleBuilder {
         /// Returns the guest node of this name, and creates it if needed. Its initial score of -INFINITY keeps other
         /// resources off the node.
         private Node node(String name) {
-            var node =
-                    inventoryBuilder
-                            .node(name)
-                            .orElseGet(() ->
-                                    inventoryBuilder
-                                            .nodeRegistry()
-                                            .add(
-                                                    name,
-                                                    name,
-                                                    Node.Kind.REMOTE,
-                                                    Score.MINUS_INFINITY));
+            var node = inventoryBuilder.obtainRemoteNode(name, Score.MINUS_INFINITY);
             // As in Pacemaker, a resource's initial score for this node depends on which of the two
             // was created first. So the node records the index of the next resource.
             node.markAsBundleNode(inventoryBuilder.resources().nextIndex());

@@ -1,9 +1,8 @@
 package io.systole.scheduler.inventory;
 
 import io.systole.cib.config.ResourceDefinition;
+import io.systole.scheduler.inventory.ResourceBuilder.Place;
 import java.util.Map;
-import java.util.OptionalInt;
-import org.jspecify.annotations.Nullable;
 
 /// A clone resource: copies of one primitive or group on several nodes. Its children are the instances, numbered from 0.
 public final class Clone extends Collective {
@@ -25,23 +24,13 @@ public final class Clone extends Collective {
 
     Clone(
             int index,
-            String id,
             ResourceDefinition definition,
-            @Nullable Collective parent,
+            Place place,
             Map<String, String> meta,
             Options options,
-            boolean removed,
             Copies copies,
             boolean forcedAnonymous) {
-        super(
-                index,
-                id,
-                definition,
-                parent,
-                meta,
-                options,
-                /* instanceNumber= */ OptionalInt.empty(),
-                removed);
+        super(index, definition, place, meta, options);
         this.copies = copies;
         this.forcedAnonymous = forcedAnonymous;
     }

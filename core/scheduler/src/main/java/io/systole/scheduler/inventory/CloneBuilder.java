@@ -53,18 +53,10 @@ final class CloneBuilder {
         meta.putIfAbsent("resource-stickiness", "1");
         meta.put("globally-unique", Boolean.toString(asksForUnique));
 
-        var clone =
-                inventoryBuilder.register(
-                        new Clone(
-                                inventoryBuilder.resources().nextIndex(),
-                                definition.id(),
-                                definition,
-                                parent,
-                                meta,
-                                options,
-                                /* removed= */ false,
-                                copies,
-                                forcedAnonymous));
+        int index = inventoryBuilder.resources().nextIndex();
+        var place = new ResourceBuilder.Place(parent, OptionalInt.empty(), /* removed= */ false);
+        var clone = new Clone(index, definition, place, meta, options, copies, forcedAnonymous);
+        inventoryBuilder.register(clone);
         // Even with `clone-max=0` there is one instance, which counts as removed.
         for (int number = 0; number < Math.max(copies.max(), 1); number++) addInstance(clone);
         return Optional.of(clone);

@@ -120,4 +120,9 @@ public record ClusterOptions(
             case IGNORE, FREEZE -> false;
         };
     }
+
+    /// Whether `placement-strategy` makes utilization limit what a node can run.
+    public boolean countsCapacity() {
+        return placement != PlacementStrategy.DEFAULT;
+    }
 }

@@ -1,12 +1,11 @@
 package io.systole.scheduler.inventory;
 
 import io.systole.cib.config.ResourceDefinition;
+import io.systole.scheduler.inventory.ResourceBuilder.Place;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
-import org.jspecify.annotations.Nullable;
 
 /// A resource that consists of others: group, clone or bundle.
 public abstract sealed class Collective extends Resource permits Group, Clone, Bundle {
@@ -14,14 +13,11 @@ public abstract sealed class Collective extends Resource permits Group, Clone, B
 
     Collective(
             int index,
-            String id,
             ResourceDefinition definition,
-            @Nullable Collective parent,
+            Place place,
             Map<String, String> meta,
-            Options options,
-            OptionalInt instanceNumber,
-            boolean removed) {
-        super(index, id, definition, parent, meta, options, instanceNumber, removed);
+            Options options) {
+        super(index, definition, place, meta, options);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.systole.scheduler.inventory;
 
 import io.systole.cib.config.ResourceDefinition;
+import io.systole.model.LenientParser;
+import io.systole.scheduler.inventory.ResourceBuilder.Place;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
-import org.jspecify.annotations.Nullable;
 
 /// A resource group: primitives that run on one node, are started in order and are stopped in reverse.
 public final class Group extends Collective {
@@ -13,18 +13,13 @@ public final class Group extends Collective {
 
     Group(
             int index,
-            String id,
             ResourceDefinition definition,
-            @Nullable Collective parent,
+            Place place,
             Map<String, String> meta,
-            Options options,
-            OptionalInt instanceNumber,
-            boolean removed,
-            boolean ordered,
-            boolean collocated) {
-        super(index, id, definition, parent, meta, options, instanceNumber, removed);
-        this.ordered = ordered;
-        this.collocated = collocated;
+            Options options) {
+        super(index, definition, place, meta, options);
+        this.ordered = meta("ordered").flatMap(LenientParser::bool).orElse(true);
+        this.collocated = meta("collocated").flatMap(LenientParser::bool).orElse(true);
     }
 
     /// Whether the members start in order. It is false only with the meta-attribute `ordered=false`.

@@ -3,8 +3,8 @@ package io.systole.scheduler.inventory;
 import io.systole.cib.Cib;
 import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
+import io.systole.cib.document.Attributed;
 import io.systole.cib.document.Element;
-import io.systole.model.AgentName;
 import io.systole.model.Score;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,10 +30,7 @@ final class GuestNodes {
     /// @return the implicit connections of guest nodes
     static List<PrimitiveDefinition> find(Cib cib, NodeRegistry nodes) {
         var finder = new GuestNodes(nodes);
-        cib.root()
-                .child("configuration")
-                .flatMap(configuration -> configuration.child("resources"))
-                .ifPresent(finder::searchIn);
+        cib.root().grandchild("configuration", "resources").ifPresent(finder::searchIn);
         return finder.connections;
     }
 
@@ -49,11 +46,7 @@ final class GuestNodes {
     }
 
     private static boolean isRemoteConnection(Element element) {
-        return new AgentName(
-                        element.attribute("class", ""),
-                        element.attribute("provider", ""),
-                        element.attribute("type", ""))
-                .isRemoteConnection();
+        return Attributed.agentOf(element).isRemoteConnection();
     }
 
     private void ensureNode(String name) {

@@ -2,8 +2,12 @@ package io.systole.scheduler.inventory;
 
 import io.systole.cib.Cib;
 import io.systole.cib.rule.RuleContext;
+import io.systole.model.Interval;
 import io.systole.model.Policy;
+import io.systole.model.TaskName;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -20,33 +24,27 @@ public final class Inventory {
     private final List<Node> nodes;
     private final List<Resource> topLevel;
     private final List<Resource> all;
+    private final List<Primitive> primitives = new ArrayList<>();
     private final Map<String, Resource> byId = new HashMap<>();
     private final Parameters parameters;
     private final OperationTable operations;
     private final List<CopyLimit> copyLimits;
 
-    Inventory(
-            Cib cib,
-            Instant now,
-            Policy policy,
-            ClusterOptions options,
-            List<Node> nodes,
-            List<Resource> topLevel,
-            List<Resource> all,
-            Parameters parameters,
-            OperationTable operations,
-            List<CopyLimit> copyLimits) {
-        this.cib = cib;
-        this.now = now;
-        this.policy = policy;
-        this.options = options;
-        this.nodes = List.copyOf(nodes);
-        this.topLevel = List.copyOf(topLevel);
-        this.all = List.copyOf(all);
+    Inventory(InventoryBuilder builder, Parameters parameters, List<CopyLimit> copyLimits) {
+        this.cib = builder.cib();
+        this.now = builder.now();
+        this.policy = builder.policy();
+        this.options = builder.options();
+        this.nodes = List.copyOf(builder.nodes());
+        this.topLevel = List.copyOf(builder.topLevel());
+        this.all = List.copyOf(builder.all());
         this.parameters = parameters;
-        this.operations = operations;
+        this.operations = builder.operations();
         this.copyLimits = List.copyOf(copyLimits);
-        for (Resource resource : all) byId.putIfAbsent(resource.id(), resource);
+        for (Resource resource : all) {
+            byId.putIfAbsent(resource.id(), resource);
+            if (resource instanceof Primitive primitive) primitives.add(primitive);
+        }
     }
 
     /// Expands the configuration. Reading the status then adds the resources that are known only from histories.
@@ -104,6 +102,11 @@ public final class Inventory {
         return all;
     }
 
+    /// The primitives among [#all], in the same order.
+    public List<Primitive> primitives() {
+        return Collections.unmodifiableList(primitives);
+    }
+
     /// The resource with this internal id.
     public Optional<Resource> resource(String id) {
         return Optional.ofNullable(byId.get(id));
@@ -119,15 +122,17 @@ public final class Inventory {
         return parameters.of(resource, node);
     }
 
+    /// Returns the options of an operation that does not recur, without regard to any node.
+    public OperationOptions operation(Resource resource, TaskName task) {
+        return operations.options(resource, task, Interval.ONCE, Optional.empty());
+    }
+
     OperationTable operations() {
         return operations;
     }
 
     /// Whether there is a fence device, or a watchdog in its place.
     public boolean hasFenceDevice() {
-        if (options.haveWatchdog()) return true;
-        for (Resource resource : all)
-            if (resource instanceof Primitive primitive && primitive.isFenceDevice()) return true;
-        return false;
+        return options.haveWatchdog() || primitives.stream().anyMatch(Primitive::isFenceDevice);
     }
 }

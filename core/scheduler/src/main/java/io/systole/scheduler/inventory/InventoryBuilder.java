@@ -212,15 +212,7 @@ public final class InventoryBuilder {
                         /* template= */ Optional.empty());
         var primitive = builder.removed(definition);
         if (primitive.isConnection()) {
-            var node =
-                    nodes.named(primitive.id())
-                            .orElseGet(() ->
-                                    nodes.add(
-                                            primitive.id(),
-                                            primitive.id(),
-                                            Node.Kind.REMOTE,
-                                            Score.ZERO));
-            link(primitive, node);
+            link(primitive, obtainRemoteNode(primitive.id(), Score.ZERO));
         }
         return primitive;
     }
@@ -241,17 +233,7 @@ public final class InventoryBuilder {
 
     /// Returns the finished inventory, with the nodes and resources that were added so far.
     public Inventory freeze() {
-        return new Inventory(
-                cib,
-                now,
-                policy,
-                options,
-                nodes.nodes(),
-                resources.topLevel(),
-                resources.all(),
-                parameters,
-                operations,
-                copyLimits);
+        return new Inventory(this, parameters, copyLimits);
     }
 
     /// Records a [CopyLimit] if fewer instances are created than requested.
@@ -259,8 +241,9 @@ public final class InventoryBuilder {
         if (made < asked) copyLimits.add(new CopyLimit(resource, asked, made));
     }
 
-    NodeRegistry nodeRegistry() {
-        return nodes;
+    /// Returns the node of that name, which is added as a remote node if there is none.
+    Node obtainRemoteNode(String name, Score score) {
+        return nodes.named(name).orElseGet(() -> nodes.add(name, name, Node.Kind.REMOTE, score));
     }
 
     ResourceRegistry resources() {
@@ -273,10 +256,9 @@ public final class InventoryBuilder {
 
     /// Adds a new resource to the registry; it must be called for each one. It also notes how many nodes exist, because some
     /// of Pacemaker's rules ignore the nodes that a bundle or a history adds after the resource.
-    <R extends Resource> R register(R resource) {
+    void register(Resource resource) {
         resource.setNodesAtCreation(nodes.size());
         resources.add(resource);
-        return resource;
     }
 
     /// Keeps the earliest future instant.

@@ -92,12 +92,8 @@ public final class OperationOptions {
         // During a probe or start the connection is not established yet.
         boolean resetsRemote = isRemoteNodeConnection && !isProbe() && !task.equals(Task.START);
         if (resetsRemote && !managed) return OnFail.STOP;
-        return configured()
-                .orElseGet(() ->
-                        restartLauncherOr(
-                                resetsRemote
-                                        ? OnFail.RESET_REMOTE
-                                        : OnFail.defaultFor(task, fencingEnabled)));
+        OnFail usual = resetsRemote ? OnFail.RESET_REMOTE : OnFail.defaultFor(task, fencingEnabled);
+        return configured().orElse(restartLauncherOr(usual));
     }
 
     /// Whether SBD would reset the host within seconds of a failure, however the plan handles that failure.
@@ -110,13 +106,8 @@ public final class OperationOptions {
     private Optional<OnFail> configured() {
         return Optional.ofNullable(meta.get("on-fail"))
                 .flatMap(OnFail::parse)
-                .flatMap(wanted ->
-                        switch (wanted) {
-                            case RESTART_CONTAINER ->
-                                    hasLauncher() ? Optional.of(wanted) : Optional.empty();
-                            case FENCE -> Optional.of(fencingEnabled ? OnFail.FENCE : OnFail.STOP);
-                            default -> Optional.of(wanted);
-                        });
+                .filter(it -> it != OnFail.RESTART_CONTAINER || hasLauncher())
+                .map(it -> it == OnFail.FENCE && !fencingEnabled ? OnFail.STOP : it);
     }
 
     /// Returns the default for a resource inside a VM or container, which is to restart that; otherwise returns `other`.

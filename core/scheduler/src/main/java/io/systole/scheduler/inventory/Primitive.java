@@ -8,12 +8,12 @@ import io.systole.model.LenientParser;
 import io.systole.model.MemoryAttributes;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import io.systole.scheduler.inventory.ResourceBuilder.Place;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// A primitive resource, such as a VM. It has its own agent, and is the only kind of resource that actually runs on nodes.
@@ -28,16 +28,13 @@ public final class Primitive extends Resource {
 
     Primitive(
             int index,
-            String id,
             PrimitiveDefinition definition,
-            @Nullable Collective parent,
+            Place place,
             Map<String, String> meta,
             Options options,
-            OptionalInt instanceNumber,
-            boolean removed,
             boolean migratable,
             Map<String, String> utilization) {
-        super(index, id, definition, parent, meta, options, instanceNumber, removed);
+        super(index, definition, place, meta, options);
         this.definition = definition;
         this.agent = definition.agent();
         this.migratable = migratable;

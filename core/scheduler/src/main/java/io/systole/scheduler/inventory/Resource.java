@@ -4,6 +4,7 @@ import io.systole.cib.config.ResourceDefinition;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.Role;
+import io.systole.scheduler.inventory.ResourceBuilder.Place;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -86,21 +87,18 @@ public abstract sealed class Resource permits Primitive, Collective {
 
     Resource(
             int index,
-            String id,
             ResourceDefinition definition,
-            @Nullable Collective parent,
+            Place place,
             Map<String, String> meta,
-            Options options,
-            OptionalInt instanceNumber,
-            boolean removed) {
+            Options options) {
         this.index = index;
-        this.id = id;
+        this.id = place.idOf(definition);
         this.definition = definition;
-        this.parent = parent;
+        this.parent = place.parent();
         this.meta = meta;
         this.options = options;
-        this.instanceNumber = instanceNumber;
-        this.removed = removed;
+        this.instanceNumber = place.instance();
+        this.removed = place.removed();
     }
 
     public int index() {
@@ -141,6 +139,11 @@ public abstract sealed class Resource permits Primitive, Collective {
 
     public boolean metaIsTrue(String name) {
         return meta(name).map(LenientParser::isTrue).orElse(false);
+    }
+
+    /// Whether, on a guest node, the node attributes of the guest's host apply to it.
+    public boolean usesHostAttributes() {
+        return "host".equalsIgnoreCase(meta.get("container-attribute-target"));
     }
 
     public Options options() {

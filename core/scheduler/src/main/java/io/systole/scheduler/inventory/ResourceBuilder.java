@@ -7,7 +7,6 @@ import io.systole.cib.config.ResourceDefinition.CloneDefinition;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.rule.RuleContext;
-import io.systole.model.LenientParser;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -99,38 +98,21 @@ final class ResourceBuilder {
     Primitive primitive(
             PrimitiveDefinition definition, Place place, Map<String, String> utilization) {
         var meta = meta(definition, place);
+        var options = options(definition, place, meta);
+        int index = inventoryBuilder.resources().nextIndex();
+        boolean migratable = isMigratable(definition, meta);
         var primitive =
-                inventoryBuilder.register(
-                        new Primitive(
-                                inventoryBuilder.resources().nextIndex(),
-                                place.idOf(definition),
-                                definition,
-                                place.parent,
-                                meta,
-                                options(definition, place, meta),
-                                place.instance,
-                                place.removed,
-                                isMigratable(definition, meta),
-                                utilization));
+                new Primitive(index, definition, place, meta, options, migratable, utilization);
+        inventoryBuilder.register(primitive);
         if (place.parent != null) place.parent.add(primitive);
         return primitive;
     }
 
     Group group(GroupDefinition definition, Place place) {
         var meta = meta(definition, place);
-        var group =
-                inventoryBuilder.register(
-                        new Group(
-                                inventoryBuilder.resources().nextIndex(),
-                                place.idOf(definition),
-                                definition,
-                                place.parent,
-                                meta,
-                                options(definition, place, meta),
-                                place.instance,
-                                place.removed,
-                                isTrueUnlessFalse(meta, "ordered"),
-                                isTrueUnlessFalse(meta, "collocated")));
+        int index = inventoryBuilder.resources().nextIndex();
+        var group = new Group(index, definition, place, meta, options(definition, place, meta));
+        inventoryBuilder.register(group);
         if (place.parent != null) place.parent.add(group);
         for (PrimitiveDefinition member : definition.members()) {
             if (lacksPromotion(member, group)) continue;
@@ -164,13 +146,8 @@ final class ResourceBuilder {
             ResourceDefinition definition, Place place, Map<String, String> meta) {
         // Outside a clone a resource is unique, and not promotable.
         if (place.parent == null || !(place.parent.top() instanceof Clone clone)) {
-            return optionsReader.read(
-                    definition,
-                    place.parent,
-                    meta,
-                    /* unique= */ true,
-                    /* promotable= */ false,
-                    /* topPromotable= */ false);
+            return options(
+                    definition, place.parent, meta, /* unique= */ true, /* promotable= */ false);
         }
         return optionsReader.read(
                 definition,
@@ -187,7 +164,7 @@ final class ResourceBuilder {
                 || primitive.agent().supportsUniqueClones();
     }
 
-    /// Returns the options of a clone or bundle.
+    /// Returns the options of a resource that is not inside a clone.
     Resource.Options options(
             ResourceDefinition definition,
             @Nullable Collective parent,
@@ -210,9 +187,5 @@ final class ResourceBuilder {
                 definition.agent().isRemoteConnection() && !meta.containsKey("container");
         if (isRemoteNodeConnection && !meta.containsKey("allow-migrate")) return true;
         return ResourceOptionsReader.isTrue(meta, "allow-migrate");
-    }
-
-    private static boolean isTrueUnlessFalse(Map<String, String> meta, String name) {
-        return Optional.ofNullable(meta.get(name)).flatMap(LenientParser::bool).orElse(true);
     }
 }

@@ -3,11 +3,9 @@ package io.systole.scheduler.migration;
 import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Behavior;
-import io.systole.model.Interval;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ArrivalMonitor;
 import io.systole.scheduler.plan.Action;
@@ -43,12 +41,8 @@ public final class ArrivalMonitorPlanner {
     /// Pacemaker 2.1.5, and its failure doesn't reset the host.
     private static boolean isHarmless(Inventory inventory, Primitive resource) {
         return inventory.cib().pacemaker().recordsMigrationsSeparately()
-                && !OperationOptions.of(
-                                inventory,
-                                resource,
-                                Task.MONITOR,
-                                Interval.ONCE,
-                                /* node= */ Optional.empty())
+                && !inventory
+                        .operation(resource, Task.MONITOR)
                         .failureResetsHost(inventory.options());
     }
 
@@ -63,22 +57,19 @@ public final class ArrivalMonitorPlanner {
                 Action monitor = obtainMonitor(draft, resource, live.to(), check);
                 // GATE: if `migrate_from` can't run, the monitor can't either.
                 draft.newest(resource, Task.MIGRATE_FROM, live.to())
-                        .ifPresent(migrateFrom ->
-                                draft.relate(
-                                        migrateFrom, monitor, OrderFlag.PLAIN, OrderFlag.GATE));
+                        .ifPresent(
+                                it -> draft.relate(it, monitor, OrderFlag.PLAIN, OrderFlag.GATE));
                 draft.newest(resource, Task.START, live.to())
                         .ifPresent(start -> draft.relate(monitor, start, OrderFlag.PLAIN));
             }
             // A resource that stays may still be restarted in this plan. The monitor then runs
             // before the stop. On a node that is to be fenced it would never run.
-            case MoveKind.None _ ->
-                    missedCheck(situation.of(resource))
-                            .filter(node -> situation.of(node).isClean())
-                            .ifPresent(node -> {
-                                Action monitor = obtainMonitor(draft, resource, node, check);
-                                draft.order(
-                                        side(monitor), side(resource, Task.STOP), OrderFlag.PLAIN);
-                            });
+            case MoveKind.None _ -> {
+                Node node = missedCheck(situation.of(resource)).orElse(null);
+                if (node == null || !situation.of(node).isClean()) return;
+                Action monitor = obtainMonitor(draft, resource, node, check);
+                draft.order(side(monitor), side(resource, Task.STOP), OrderFlag.PLAIN);
+            }
             // A resource that stops and starts elsewhere has no migration to check.
             case MoveKind.Cold _ -> {}
         }

@@ -141,13 +141,9 @@ public final class MigrationHistoryCleanup {
         return source.entries().stream()
                 .filter(entry -> entry.task().equals(Task.MIGRATE_TO))
                 .flatMap(entry -> entry.attribute("migrate_target").stream())
-                .anyMatch(target ->
-                        histories.stream()
-                                .filter(history -> history.node().name().isSame(target))
-                                .anyMatch(history ->
-                                        history.entries().stream()
-                                                .noneMatch(entry ->
-                                                        entry.task().equals(Task.MIGRATE_FROM))));
+                .flatMap(target -> histories.stream().filter(it -> it.node().name().isSame(target)))
+                .map(history -> history.entries().stream().map(HistoryEntry::task))
+                .anyMatch(tasks -> tasks.noneMatch(Task.MIGRATE_FROM::equals));
     }
 
     /// Whether the resource was stopped on the source after its migration, or has come back. Pacemaker's scheduler does not

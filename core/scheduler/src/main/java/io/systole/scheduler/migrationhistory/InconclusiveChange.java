@@ -53,7 +53,7 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
         var oneTimeEntries = entries.stream().filter(it -> !it.interval().isRecurring()).toList();
         // *Denied* means that the latest result is a change monitor that has not found the VM.
         if (!ChangeMonitor.isDenied(oneTimeEntries)
-                || oneTimeEntries.getLast().status() == ExecutionStatus.TIMED_OUT.code()
+                || oneTimeEntries.getLast().hasTimedOut()
                 || OperationOptions.of(
                                 inventory, resource, Task.MONITOR, INTERVAL, Optional.of(node))
                         .failureResetsHost(inventory.options())) return Optional.empty();

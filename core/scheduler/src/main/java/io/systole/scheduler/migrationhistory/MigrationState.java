@@ -2,7 +2,6 @@ package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.MigrationRoute;
 import io.systole.model.NameList;
-import io.systole.model.NodeName;
 import io.systole.scheduler.inventory.Node;
 import java.time.Instant;
 import java.util.List;
@@ -257,10 +256,6 @@ public sealed interface MigrationState {
             case Uncertain it when it.toProbe().isEmpty() -> List.of(it.likely());
             default -> toProbe();
         };
-    }
-
-    default boolean awaitsProbeOn(NodeName host) {
-        return toProbe().stream().anyMatch(it -> it.name().equals(host));
     }
 
     /// Returns the nodes on which the resource must be probed.

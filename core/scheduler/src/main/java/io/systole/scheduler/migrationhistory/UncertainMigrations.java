@@ -71,16 +71,15 @@ public final class UncertainMigrations {
                 subject,
                 _ -> {
                     Optional<MigrationConclusion> inferred = find(subject, resource);
-                    return needsReports
-                            ? new ReportedLocation(
-                                            inventoryBuilder,
-                                            status,
-                                            reports,
-                                            reachability,
-                                            resource,
-                                            inferred)
-                                    .conclusion()
-                            : inferred;
+                    if (!needsReports) return inferred;
+                    return new ReportedLocation(
+                                    inventoryBuilder,
+                                    status,
+                                    reports,
+                                    reachability,
+                                    resource,
+                                    inferred)
+                            .conclusion();
                 });
     }
 
@@ -424,18 +423,11 @@ public final class UncertainMigrations {
                                         nodeReport(attempt, node, subject),
                                         reports.wasLast(resource, node, DomainState.RUNNING)))
                         .toList();
-        return ends.size() < 2
-                ? Optional.empty()
-                : Optional.of(
-                        new EvidenceRules(
-                                inventoryBuilder,
-                                resource,
-                                attempt,
-                                ends.getFirst(),
-                                ends.getLast(),
-                                status.nodes().stream()
-                                        .map(it -> nodeReport(attempt, it, subject))
-                                        .toList()));
+        if (ends.size() < 2) return Optional.empty();
+        var all = status.nodes().stream().map(it -> nodeReport(attempt, it, subject)).toList();
+        return Optional.of(
+                new EvidenceRules(
+                        inventoryBuilder, resource, attempt, ends.getFirst(), ends.getLast(), all));
     }
 
     /// Returns the target if the resource counts as running there although no arrival was recorded.

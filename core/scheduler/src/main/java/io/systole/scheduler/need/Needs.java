@@ -55,15 +55,13 @@ public final class Needs {
     /// Returns the orderings by which the resource needs a minimum number of several others, on any nodes.
     public List<Ordering.AtLeast> minimumOrderingsOf(Primitive dependant) {
         var parts = dependant.lineage();
-        return minimumOrderings.stream()
-                .filter(order ->
-                        order.thens().stream()
-                                .anyMatch(then ->
-                                        then.task().equals(Task.START)
-                                                && parts.contains(then.resource())
-                                                && !canDoWithout(
-                                                        order.constraintId(), then.resource())))
-                .toList();
+        return minimumOrderings.stream().filter(order -> restrictsStart(order, parts)).toList();
+    }
+
+    private boolean restrictsStart(Ordering.AtLeast order, List<Resource> parts) {
+        return order.thens().stream()
+                .filter(then -> then.task().equals(Task.START) && parts.contains(then.resource()))
+                .anyMatch(then -> !canDoWithout(order.constraintId(), then.resource()));
     }
 
     /// Returns the needs of the primitive, including those of its *lineage*: the group or clone that it belongs to.
@@ -78,9 +76,8 @@ public final class Needs {
         var layers = new ArrayDeque<>(List.of(storage));
         while (!layers.isEmpty()) {
             Primitive layer = layers.poll();
-            for (Resource resource : inventory.all())
-                if (resource instanceof Primitive it
-                        && (of(it).stream().anyMatch(need -> need.includes(layer))
+            for (Primitive it : inventory.primitives())
+                if ((of(it).stream().anyMatch(need -> need.includes(layer))
                                 || startsAfter(it, layer))
                         && users.add(it.baseId())
                         && !it.isVm()) layers.add(it);

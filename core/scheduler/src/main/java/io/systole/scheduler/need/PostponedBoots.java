@@ -2,7 +2,6 @@ package io.systole.scheduler.need;
 
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
@@ -34,9 +33,8 @@ public final class PostponedBoots {
             BiPredicate<Primitive, Node> isStopped) {
         var postponed = new HashSet<Primitive>();
         var notStoppable = new ArrayDeque<Primitive>();
-        for (Resource resource : situation.inventory().all()) {
-            if (!(resource instanceof Primitive dependant) || !situation.of(dependant).isActive())
-                continue;
+        for (Primitive dependant : situation.inventory().primitives()) {
+            if (!situation.of(dependant).isActive()) continue;
             if (cannotBeStoppedYet(situation.of(dependant))) notStoppable.add(dependant);
             // The second case: a dependency that seems to be down is still being probed. Its boot
             // waits only for the sake of a healthy dependant that the plan would not stop anyway.

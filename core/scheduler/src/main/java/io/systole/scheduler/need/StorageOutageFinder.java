@@ -7,6 +7,7 @@ import io.systole.scheduler.alarm.StorageAnswer;
 import io.systole.scheduler.alarm.StorageAnswer.Kind;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.OperationHistory;
@@ -64,14 +65,10 @@ public final class StorageOutageFinder {
 
     private boolean isStorage(Primitive instance) {
         return instance.agent().isStorage()
-                || situation.inventory().all().stream()
-                        .anyMatch(it ->
-                                it instanceof Primitive vm
-                                        && vm.isVm()
-                                        && needs.of(vm).stream()
-                                                .anyMatch(need ->
-                                                        need.kind() == Need.Kind.COLOCATION
-                                                                && need.includes(instance)));
+                || situation.inventory().primitives().stream()
+                        .filter(Primitive::isVm)
+                        .flatMap(vm -> needs.of(vm).stream())
+                        .anyMatch(it -> it.kind() == Need.Kind.COLOCATION && it.includes(instance));
     }
 
     private Optional<StorageOutage> outageOf(Primitive storage) {
@@ -83,11 +80,9 @@ public final class StorageOutageFinder {
             boolean hasJustEnded =
                     answers.stream().anyMatch(it -> it.kind() == Kind.RETURNED)
                             || situation.unconfirmedFailures().stream()
-                                    .anyMatch(it ->
-                                            it.isRecent()
-                                                    && it.resource()
-                                                            .baseId()
-                                                            .equals(storage.baseId()));
+                                    .filter(UnconfirmedFailure::isRecent)
+                                    .anyMatch(
+                                            it -> it.resource().baseId().equals(storage.baseId()));
             return latest(answers)
                     .filter(_ -> hasJustEnded)
                     .map(it -> outage(storage, Stage.ENDED, silent, it));
@@ -112,18 +107,19 @@ public final class StorageOutageFinder {
         for (Primitive instance : storage.top().primitives()) {
             var activity = situation.of(instance);
             if (!instance.baseId().equals(storage.baseId()) || activity.maintenance()) continue;
-            for (OperationHistory history : situation.histories(instance))
-                if (activity.active().contains(history.node())
-                        && situation.of(history.node()).isClean()
-                        && !situation.of(history.node()).maintenance()
-                        && !history.record().entries().isEmpty())
+            for (OperationHistory history : situation.histories(instance)) {
+                Node node = history.node();
+                var entries = history.record().entries();
+                if (!activity.active().contains(node) || entries.isEmpty()) continue;
+                if (situation.of(node).isClean() && !situation.of(node).maintenance())
                     StorageAnswer.of(
                                     situation.inventory(),
                                     instance,
-                                    history.node(),
-                                    history.record().entries(),
+                                    node,
+                                    entries,
                                     activity.failed())
                             .ifPresent(answers::add);
+            }
         }
         return answers;
     }

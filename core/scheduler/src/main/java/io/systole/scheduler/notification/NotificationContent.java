@@ -111,7 +111,7 @@ final class NotificationContent {
         pairs.put("notify_inactive_resource", resources("inactive"));
         pairs.put("notify_available_uname", names(assignment.allowedNodes(clone)));
         pairs.put("notify_all_uname", names(situation.inventory().nodes()));
-        if (clone.meta("container-attribute-target").filter("host"::equalsIgnoreCase).isPresent()) {
+        if (clone.usesHostAttributes()) {
             pairs.put("notify_all_hosts", names(hosts()));
         }
         return pairs;

@@ -78,13 +78,18 @@ public final class Notifications {
         Action post = milestone(draft, clone, NotificationPhase.POST, task, done);
         Action postConfirmed =
                 milestone(draft, clone, NotificationPhase.POST_CONFIRMED, task, done);
+        orderAfter(draft, done, post, postConfirmed);
+        draft.relate(preConfirmed, post, OrderFlag.PLAIN);
+    }
+
+    private static void orderAfter(
+            PlanDraft draft, Action done, Action post, Action postConfirmed) {
         for (Action action : List.of(post, postConfirmed)) {
             action.setPriority(PRIORITY_DESPITE_ABORT);
             action.setRunnable(done.isRunnable());
         }
         draft.relate(done, post, OrderFlag.PULLS_THEN);
         draft.relate(post, postConfirmed, OrderFlag.PULLS_THEN);
-        draft.relate(preConfirmed, post, OrderFlag.PLAIN);
     }
 
     private static Action milestone(
@@ -134,12 +139,7 @@ public final class Notifications {
                         Task.STOP,
                         Task.FENCE,
                         fence);
-        for (Action point : List.of(post, confirmed)) {
-            point.setPriority(PRIORITY_DESPITE_ABORT);
-            point.setRunnable(fence.isRunnable());
-        }
-        draft.relate(fence, post, OrderFlag.PULLS_THEN);
-        draft.relate(post, confirmed, OrderFlag.PULLS_THEN);
+        orderAfter(draft, fence, post, confirmed);
         var points =
                 new EnumMap<NotificationPhase, Action>(
                         Map.of(

@@ -4,6 +4,7 @@ import io.systole.model.LenientParser;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,18 +31,13 @@ final class AttributeObserver {
     }
 
     private VisibleAttributes observe(Node node) {
-        var lines =
-                new TreeMap<>(node.attributes())
-                        .entrySet().stream()
-                                .filter(attribute ->
-                                        HIDDEN.stream().noneMatch(attribute.getKey()::startsWith))
-                                .map(attribute ->
-                                        new VisibleAttributes.Line(
-                                                attribute.getKey(),
-                                                attribute.getValue(),
-                                                connectivity(node, attribute)))
-                                .toList();
-        return new VisibleAttributes(node.name(), lines);
+        var lines = new ArrayList<VisibleAttributes.Line>();
+        for (var it : new TreeMap<>(node.attributes()).entrySet())
+            if (HIDDEN.stream().noneMatch(it.getKey()::startsWith))
+                lines.add(
+                        new VisibleAttributes.Line(
+                                it.getKey(), it.getValue(), connectivity(node, it)));
+        return new VisibleAttributes(node.name(), List.copyOf(lines));
     }
 
     /// Returns a warning if the attribute shows that a `ping` resource doesn't reach all its hosts; otherwise the empty

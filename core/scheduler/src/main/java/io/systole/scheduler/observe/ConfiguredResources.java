@@ -23,8 +23,7 @@ public final class ConfiguredResources {
     ConfiguredResources(Inventory inventory) {
         tree = inventory.cib().resources();
         single = tree.unclonedPrimitives();
-        for (var resource : inventory.all())
-            if (resource instanceof Primitive it) primitives.putIfAbsent(it.baseId(), it);
+        for (Primitive it : inventory.primitives()) primitives.putIfAbsent(it.baseId(), it);
     }
 
     /// Returns the primitives that are not cloned, without fence devices.

@@ -5,7 +5,6 @@ import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.HostFact;
 import io.systole.model.AgentName;
 import io.systole.model.GuestKind;
-import io.systole.model.Interval;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
@@ -14,11 +13,9 @@ import io.systole.scheduler.hostfact.StrayGuest;
 import io.systole.scheduler.hostfact.UnfitHosts;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.ClusterOptions;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnFail;
-import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.observe.ResourceObserver.Pending;
@@ -143,14 +140,13 @@ public final class Observation {
         for (var failed : situation.failedOperations())
             failures.computeIfAbsent(failed.resource(), _ -> new ArrayList<>())
                     .add(PrimitiveState.Failure.of(failed));
-        for (Resource resource : situation.inventory().all())
-            if (resource instanceof Primitive primitive)
-                states.add(
-                        PrimitiveState.of(
-                                primitive,
-                                situation,
-                                online,
-                                failures.getOrDefault(primitive, List.of())));
+        for (Primitive primitive : situation.inventory().primitives())
+            states.add(
+                    PrimitiveState.of(
+                            primitive,
+                            situation,
+                            online,
+                            failures.getOrDefault(primitive, List.of())));
         return states;
     }
 
@@ -182,11 +178,8 @@ public final class Observation {
 
     /// Returns the stray guests. Those that run twice come first.
     public List<StrayGuest> strays() {
-        return situation.inventory().all().stream()
-                .flatMap(it ->
-                        it instanceof Primitive vm
-                                ? UncertainVmFinder.stray(situation, vm).stream()
-                                : Stream.empty())
+        return situation.inventory().primitives().stream()
+                .flatMap(vm -> UncertainVmFinder.stray(situation, vm).stream())
                 .sorted(Comparator.comparing(StrayGuest::runsTwice).reversed())
                 .toList();
     }
@@ -227,30 +220,16 @@ public final class Observation {
     /// Returns the configured or default timeout of a non-recurring operation; zero for an unknown primitive.
     public synchronized Duration timeout(String resourceName, Task task) {
         return situation.inventory().resource(resourceName).orElse(null) instanceof Primitive it
-                ? OperationOptions.of(
-                                situation.inventory(),
-                                it,
-                                task,
-                                Interval.ONCE,
-                                /* node= */ Optional.empty())
-                        .timeout()
+                ? situation.inventory().operation(it, task).timeout()
                 : Duration.ZERO;
     }
 
     /// Whether a failed stop of the primitive gets its node fenced.
     public synchronized boolean fencesAfterFailedStop(String resourceName) {
-        return situation.inventory().all().stream()
-                .anyMatch(resource ->
-                        resource instanceof Primitive it
-                                && it.baseId().equals(resourceName)
-                                && OperationOptions.of(
-                                                        situation.inventory(),
-                                                        it,
-                                                        Task.STOP,
-                                                        Interval.ONCE,
-                                                        /* node= */ Optional.empty())
-                                                .onFail(/* managed= */ true)
-                                        == OnFail.FENCE);
+        return situation.inventory().primitives().stream()
+                .filter(it -> it.baseId().equals(resourceName))
+                .map(it -> situation.inventory().operation(it, Task.STOP))
+                .anyMatch(stop -> stop.onFail(/* managed= */ true) == OnFail.FENCE);
     }
 
     /// Whether the primitive has a recurring monitor.
@@ -341,12 +320,11 @@ public final class Observation {
 
     /// Returns the agent of the primitive with this name.
     public Optional<AgentName> agent(String resourceName) {
-        for (Resource resource : situation.inventory().all()) {
-            if (!(resource instanceof Primitive primitive)) continue;
+        for (Primitive primitive : situation.inventory().primitives()) {
             boolean isMeant =
-                    resource.id().equals(resourceName)
+                    primitive.id().equals(resourceName)
                             || situation
-                                    .of(resource)
+                                    .of(primitive)
                                     .historyId()
                                     .filter(resourceName::equals)
                                     .isPresent();
@@ -371,8 +349,7 @@ public final class Observation {
 
     /// Whether `placement-strategy` makes the scheduler respect the capacity of the nodes.
     public boolean countsCapacity() {
-        return situation.inventory().options().placement()
-                != ClusterOptions.PlacementStrategy.DEFAULT;
+        return situation.inventory().options().countsCapacity();
     }
 
     /// Whether the whole cluster is in maintenance mode, so that it only observes.

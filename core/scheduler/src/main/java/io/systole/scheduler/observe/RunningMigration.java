@@ -3,11 +3,9 @@ package io.systole.scheduler.observe;
 import io.systole.model.Behavior;
 import io.systole.model.GuestCapability;
 import io.systole.model.GuestKind;
-import io.systole.model.Interval;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.situation.Situation;
@@ -101,13 +99,7 @@ public record RunningMigration(
         // A configured `on-fail`, such as `fence`, would replace the harmless handling by probes.
         boolean hasOnFail =
                 Stream.of(Task.MIGRATE_TO, Task.MIGRATE_FROM)
-                        .map(task ->
-                                OperationOptions.of(
-                                        inventory,
-                                        vm,
-                                        task,
-                                        Interval.ONCE,
-                                        /* node= */ Optional.empty()))
+                        .map(task -> inventory.operation(vm, task))
                         .anyMatch(it -> !MigrationOptions.leavesFailureToPolicy(it));
         if (hasOnFail) return Optional.of(Obstacle.ON_FAIL);
         if (situation.of(vm).failed()) return Optional.of(Obstacle.NOT_HEALTHY);

@@ -45,24 +45,13 @@ final class BundleOrders {
         lifecycle.order(bundle, STOP, container, STOP, OrderFlag.SHOWS_FIRST);
         lifecycle.order(container, START, bundle, RUNNING, OrderFlag.SHOWS_THEN);
         lifecycle.order(container, STOP, bundle, STOPPED, OrderFlag.SHOWS_THEN);
-        replica.address()
-                .ifPresent(address -> {
-                    lifecycle.of(address);
-                    lifecycle.order(
-                            address,
-                            START,
-                            container,
-                            START,
-                            OrderFlag.GATE,
-                            OrderFlag.CLUSTER_MADE);
-                    lifecycle.order(
-                            container,
-                            STOP,
-                            address,
-                            STOP,
-                            OrderFlag.PULLS_FIRST,
-                            OrderFlag.CLUSTER_MADE);
-                });
+        if (replica.address().orElse(null) instanceof Primitive address) {
+            lifecycle.of(address);
+            lifecycle.order(
+                    address, START, container, START, OrderFlag.GATE, OrderFlag.CLUSTER_MADE);
+            lifecycle.order(
+                    container, STOP, address, STOP, OrderFlag.PULLS_FIRST, OrderFlag.CLUSTER_MADE);
+        }
         replica.connection().ifPresent(lifecycle::of);
     }
 

@@ -91,7 +91,7 @@ public final class ConfigurationChanges {
                 // The confirmation is started only once, and only if the resource stays on this
                 // node.
                 if (change.stage() == InconclusiveChange.Stage.UNCONFIRMED
-                        && assignment.node(resource).equals(Optional.of(node)))
+                        && assignment.isOn(resource, node))
                     ChangeMonitorPlanner.confirm(
                             draft, situation, resource, node, change.attempt());
             }

@@ -14,7 +14,6 @@ import io.systole.model.TaskName;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Collective;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
@@ -64,8 +63,7 @@ public final class LifecycleOrders {
         this.assignment = planning.assignment();
         this.constraints = planning.constraints();
         this.movingInstances = new InstanceHandover(situation, assignment);
-        this.capacityMatters =
-                situation.inventory().options().placement() != PlacementStrategy.DEFAULT;
+        this.capacityMatters = situation.inventory().options().countsCapacity();
     }
 
     /// Adds the orders of every top-level resource, in the order of the configuration.

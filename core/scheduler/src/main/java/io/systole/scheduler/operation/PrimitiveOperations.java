@@ -10,7 +10,6 @@ import io.systole.scheduler.migration.ArrivalMonitorPlanner;
 import io.systole.scheduler.migration.LiveMigrationActions;
 import io.systole.scheduler.migration.MigrationDecision;
 import io.systole.scheduler.migrationhistory.MigrationState;
-import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.MoveKind;
@@ -52,7 +51,7 @@ final class PrimitiveOperations {
         this.resource = resource;
         this.activity = planning.situation().of(resource);
         this.role = planning.assignment().currentRole(resource);
-        this.nextRole = nextRole(planning.assignment(), resource);
+        this.nextRole = planning.assignment().effectiveNextRole(resource);
         this.current = planning.situation().currentNode(resource);
         this.assigned = planning.assignment().node(resource);
         this.move =
@@ -285,13 +284,6 @@ final class PrimitiveOperations {
         for (Node node : List.copyOf(activity.active())) {
             if (!isExpected(node, restarting)) draft.obtain(resource, Task.DEMOTE, node, need);
         }
-    }
-
-    /// Returns the next role, never `UNKNOWN`: if none was decided, it follows from whether the resource has a node.
-    private static Role nextRole(Assignment assignment, Primitive resource) {
-        Role next = assignment.nextRole(resource);
-        if (next != Role.UNKNOWN) return next;
-        return assignment.node(resource).isPresent() ? Role.STARTED : Role.STOPPED;
     }
 
     /// Requests fencing if a resource has to be stopped on a node that is offline.

@@ -2,7 +2,6 @@ package io.systole.scheduler.operation;
 
 import io.systole.model.Role;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.planning.Planning;
 
 /// Adjusts the actions already planned for resources that were assigned no node: their stops become required, and their starts
@@ -12,9 +11,8 @@ public final class UnplacedResources {
 
     public static void withdrawActions(Planning planning) {
         var assignment = planning.assignment();
-        for (Resource resource : planning.situation().inventory().all()) {
-            if (resource instanceof Primitive primitive
-                    && assignment.nextRole(primitive) == Role.STOPPED
+        for (Primitive primitive : planning.situation().inventory().primitives()) {
+            if (assignment.nextRole(primitive) == Role.STOPPED
                     && assignment.node(primitive).isEmpty()) {
                 planning.draft().withdraw(primitive);
             }

@@ -76,7 +76,7 @@ public final class SummaryNodes {
         lookUp(resource, Task.PROMOTE, assigned);
         lookUp(resource, Task.DEMOTE, assigned);
 
-        Role next = nextRole(resource);
+        Role next = assignment.effectiveNextRole(resource);
         if (currentRole(resource, current) == next) {
             if (assigned.isPresent()) lookUp(resource, Task.MIGRATE_FROM, assigned);
         } else if (stop.isPresent()
@@ -88,12 +88,6 @@ public final class SummaryNodes {
     private Role currentRole(Primitive resource, Optional<Node> current) {
         Role known = assignment.currentRole(resource);
         return current.isPresent() && known == Role.STOPPED ? Role.STARTED : known;
-    }
-
-    private Role nextRole(Primitive resource) {
-        Role next = assignment.nextRole(resource);
-        if (next != Role.UNKNOWN) return next;
-        return assignment.node(resource).isPresent() ? Role.STARTED : Role.STOPPED;
     }
 
     /// Returns the oldest matching action. As a side effect, all matches without a node get the given one. If `node` is

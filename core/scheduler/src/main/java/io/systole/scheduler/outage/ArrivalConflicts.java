@@ -4,7 +4,6 @@ import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.Constraints;
-import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Utilization;
@@ -36,8 +35,7 @@ public final class ArrivalConflicts {
         this.plan = analysis.plan();
         this.paths = new PlanPaths(plan);
         this.constraints = analysis.constraints().all();
-        this.usesUtilization =
-                situation.inventory().options().placement() != PlacementStrategy.DEFAULT;
+        this.usesUtilization = situation.inventory().options().countsCapacity();
         for (PlannedAction action : plan.chosen())
             target(action)
                     .ifPresent(node ->

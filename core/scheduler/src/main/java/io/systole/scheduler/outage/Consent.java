@@ -40,13 +40,8 @@ record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation s
     private boolean isByShutdown(Primitive resource, Cause cause) {
         return !cause.kind().endsByItself()
                 && situation.of(resource).halfDone().isEmpty()
-                && isOnLeavingNode(cause.root())
-                && (effects.live(cause.root()).isEmpty() || isOnLeavingNode(resource));
-    }
-
-    private boolean isOnLeavingNode(Primitive resource) {
-        return situation.of(resource).active().stream()
-                .anyMatch(node -> situation.of(node).shuttingDown());
+                && situation.isOnLeavingNode(cause.root())
+                && (effects.live(cause.root()).isEmpty() || situation.isOnLeavingNode(resource));
     }
 
     /// Whether `on-drain`, or its default, allows a stop. The default does so for resources that can't migrate.

@@ -8,7 +8,6 @@ import io.systole.scheduler.drift.Difference;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
-import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
@@ -107,12 +106,10 @@ final class DirectCauses {
 
     /// Whether the node lacks the capacity to keep all its resources beside those that the plan brings.
     private boolean isOverfull(Node node) {
-        if (situation.inventory().options().placement() == PlacementStrategy.DEFAULT) return false;
+        if (!situation.inventory().options().countsCapacity()) return false;
         Utilization need = Utilization.NONE;
-        for (Resource resource : situation.inventory().all())
-            if (resource instanceof Primitive it
-                    && (situation.of(it).active().contains(node)
-                            || assignment.node(it).equals(Optional.of(node))))
+        for (Primitive it : situation.inventory().primitives())
+            if (situation.of(it).active().contains(node) || assignment.isOn(it, node))
                 need = need.plus(Utilization.neededBy(it));
         return !Utilization.read(node.utilization()).suffices(need);
     }

@@ -8,7 +8,6 @@ import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
@@ -68,8 +67,8 @@ public final class ImpactAnalysis {
         this.plan = plan;
         this.drift = drift;
 
-        for (Resource resource : situation.inventory().all()) {
-            if (!(resource instanceof Primitive primitive) || isIgnored(primitive)) continue;
+        for (Primitive primitive : situation.inventory().primitives()) {
+            if (isIgnored(primitive)) continue;
             var effect = effects.interruption(primitive);
             if (effect.isEmpty()) continue;
             var cause = outageCauses.of(primitive);
@@ -270,14 +269,12 @@ public final class ImpactAnalysis {
     public ImpactReport impact(Function<Primitive, String> because, Function<Hold, String> held) {
         var impacts = new ArrayList<ResourceImpact>();
         for (Interruption it : interruptions) impacts.add(impactOf(it, because));
-        for (Resource resource : situation.inventory().all())
-            if (resource instanceof Primitive it
-                    && effects.live(it).orElse(null) instanceof MoveKind.Live(var from, var to, _))
+        for (Primitive it : situation.inventory().primitives())
+            if (effects.live(it).orElse(null) instanceof MoveKind.Live(var from, var to, _))
                 impacts.add(new ResourceImpact.Live(it.id(), from.name(), to.name()));
         var uncertainVms = new ArrayList<UncertainVm>();
-        for (Resource resource : situation.inventory().all())
-            if (resource instanceof Primitive it && staysInPlace(it))
-                UncertainVmFinder.of(situation, it).ifPresent(uncertainVms::add);
+        for (Primitive it : situation.inventory().primitives())
+            if (staysInPlace(it)) UncertainVmFinder.of(situation, it).ifPresent(uncertainVms::add);
         return new ImpactReport(impacts, stays(held), uncertainVms);
     }
 }

@@ -22,11 +22,6 @@ public record Interruption(
         return cause.isOwn() && cause.kind() == InterruptionCause.NO_PLACE;
     }
 
-    /// Whether the resource is placed on another node, and can't migrate there.
-    public boolean isRelocation() {
-        return cause.isOwn() && cause.kind() == InterruptionCause.RELOCATED;
-    }
-
     /// A cause, and the chain of resources through which it takes effect. The chain leads from the interrupted resource to the
     /// root, where the cause lies: `[web, db]` if web stops because db has failed.
     public record Cause(InterruptionCause kind, List<Primitive> chain) {

@@ -63,18 +63,9 @@ public final class MemoryReview {
         var holds = new ArrayList<Hold>();
         for (Primitive vm : voluntary) {
             Node target = analysis.assignment().node(vm).orElseThrow();
-            shortfall(List.of(vm), target, free)
-                    .ifPresentOrElse(
-                            it ->
-                                    holds.add(
-                                            new Hold(
-                                                    vm,
-                                                    situation.currentNode(vm).orElseThrow(),
-                                                    Hold.Strength.KEEP_NODE,
-                                                    new HoldReason.LacksMemory(it))),
-                            () ->
-                                    free.computeIfPresent(
-                                            target, (_, left) -> left - memory.size(vm)));
+            var lack = shortfall(List.of(vm), target, free).map(HoldReason.LacksMemory::new);
+            if (lack.isPresent()) holds.add(Hold.inPlace(vm, situation, lack.get()));
+            else free.computeIfPresent(target, (_, left) -> left - memory.size(vm));
         }
         return holds;
     }
@@ -91,18 +82,13 @@ public final class MemoryReview {
     private boolean followsPartner(Primitive vm) {
         Optional<Node> target = analysis.assignment().node(vm);
         return Inseparables.of(vm, analysis.constraints().all()).stream()
-                .anyMatch(it ->
-                        situation
-                                .of(it)
-                                .requiredNode()
-                                .or(() -> situation.currentNode(it))
-                                .equals(target));
+                .map(it -> situation.of(it).requiredNode().or(() -> situation.currentNode(it)))
+                .anyMatch(target::equals);
     }
 
     /// Returns what the host lacks for the resource and those that must run with it, beside the plan's other arrivals.
     public Optional<MemoryShortfall> shortfall(Primitive resource, Node host) {
-        if (!memory.counts() || analysis.assignment().node(resource).equals(Optional.of(host)))
-            return Optional.empty();
+        if (!memory.counts() || analysis.assignment().isOn(resource, host)) return Optional.empty();
         List<Primitive> vms = Inseparables.of(resource, analysis.constraints().all());
         return shortfall(vms, host, freeBeside(it -> !vms.contains(it)));
     }
@@ -138,16 +124,10 @@ public final class MemoryReview {
     private Optional<MemoryShortfall> shortfall(
             List<Primitive> resources, Node host, Map<Node, Long> free) {
         long needed = memory.need(resources, host);
-        return Optional.ofNullable(free.get(host))
-                .filter(it -> needed > 0 && it < needed)
-                .map(it ->
-                        new MemoryShortfall(
-                                host.name(),
-                                resources.stream()
-                                        .filter(vm -> memory.need(List.of(vm), host) > 0)
-                                        .map(Primitive::id)
-                                        .toList(),
-                                needed,
-                                it));
+        Long left = free.get(host);
+        if (left == null || needed <= 0 || left >= needed) return Optional.empty();
+        var vms = resources.stream().filter(vm -> memory.need(List.of(vm), host) > 0);
+        return Optional.of(
+                new MemoryShortfall(host.name(), vms.map(Primitive::id).toList(), needed, left));
     }
 }

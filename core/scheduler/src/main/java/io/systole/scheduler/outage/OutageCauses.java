@@ -260,11 +260,7 @@ final class OutageCauses {
                         && !isServedByAnother(resource, first)
                         && !isOneOfEnough(resource, first)) next.add(first);
         // An instance that could stay is the cause rather than one whose node shuts down.
-        next.sort(
-                Comparator.comparing(it ->
-                        !it.isUnique()
-                                && situation.of(it).active().stream()
-                                        .anyMatch(node -> situation.of(node).shuttingDown())));
+        next.sort(Comparator.comparing(it -> !it.isUnique() && situation.isOnLeavingNode(it)));
         for (Primitive culprit : next) {
             if (isOnlyDownElsewhere(culprit, resource, next)) continue;
             var found = follow(culprit, chain, seen);

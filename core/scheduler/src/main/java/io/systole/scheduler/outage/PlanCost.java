@@ -6,7 +6,6 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -74,10 +73,8 @@ public final class PlanCost {
         for (Interruption it : analysis.interruptions())
             if (interruptsHealthyResource(it) && stopped.add(it.resource()))
                 found.add(lossOf(it, analysis));
-        for (Resource resource : analysis.situation().inventory().all())
-            if (resource instanceof Primitive it
-                    && staysDown(it, analysis)
-                    && !stopped.contains(it))
+        for (Primitive it : analysis.situation().inventory().primitives())
+            if (staysDown(it, analysis) && !stopped.contains(it))
                 found.add(
                         new Loss(
                                 it,

@@ -3,7 +3,6 @@ package io.systole.scheduler.outage;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Colocation;
-import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -14,7 +13,6 @@ import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.placement.UtilizationLine;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.situation.NodeCondition;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -71,21 +69,19 @@ public record PlanFaults(
     /// Counts the resources that run on the selected nodes, and that the plan does not stop there.
     private static long countStaying(ImpactAnalysis analysis, Predicate<NodeCondition> nodeFilter) {
         var situation = analysis.situation();
-        return situation.inventory().nodes().stream()
-                .filter(node -> nodeFilter.test(situation.of(node)))
-                .flatMap(node ->
-                        situation.runningOn(node).stream()
-                                .filter(resource ->
-                                        analysis.chosen(resource).stream()
-                                                .noneMatch(
-                                                        it -> it.is(Task.STOP) && it.isOn(node))))
-                .count();
+        long count = 0;
+        for (Node node : situation.inventory().nodes()) {
+            if (!nodeFilter.test(situation.of(node))) continue;
+            for (Primitive resource : situation.runningOn(node))
+                if (analysis.chosen(resource).stream()
+                        .noneMatch(it -> it.is(Task.STOP) && it.isOn(node))) count++;
+        }
+        return count;
     }
 
     /// Counts the nodes whose capacity is exceeded, unless they only keep what they have. The default placement strategy ignores capacity.
     private static long overfilled(ImpactAnalysis analysis) {
-        if (analysis.situation().inventory().options().placement() == PlacementStrategy.DEFAULT)
-            return 0;
+        if (!analysis.situation().inventory().options().countsCapacity()) return 0;
         return analysis.assignment().utilizationLines().stream()
                 .filter(it ->
                         it instanceof UtilizationLine.Remaining(Node node, Utilization free)
@@ -95,17 +91,12 @@ public record PlanFaults(
     }
 
     private static boolean gainsLoad(Node node, ImpactAnalysis analysis) {
-        return analysis.situation().inventory().all().stream()
-                .anyMatch(it ->
-                        it instanceof Primitive resource
-                                && !resource.utilization().isEmpty()
-                                && analysis.assignment().isManaged(resource)
-                                && analysis.assignment().node(resource).equals(Optional.of(node))
-                                && (analysis.situation().of(resource).failed()
-                                        || !analysis.situation()
-                                                .of(resource)
-                                                .active()
-                                                .contains(node)));
+        var assignment = analysis.assignment();
+        return analysis.situation().inventory().primitives().stream()
+                .filter(it -> !it.utilization().isEmpty())
+                .filter(it -> assignment.isManaged(it) && assignment.isOn(it, node))
+                .map(analysis.situation()::of)
+                .anyMatch(it -> it.failed() || !it.active().contains(node));
     }
 
     /// Counts the placements that break a mandatory colocation: without the partner for INFINITY, or beside it for
@@ -155,11 +146,9 @@ public record PlanFaults(
     }
 
     private static long unfitArrivals(ImpactAnalysis analysis) {
-        return analysis.situation().inventory().all().stream()
-                .filter(it ->
-                        it instanceof Primitive vm
-                                && analysis.plan().moves().get(vm.index())
-                                        instanceof MoveKind.Live move
+        return analysis.situation().inventory().primitives().stream()
+                .filter(vm ->
+                        analysis.plan().moves().get(vm.index()) instanceof MoveKind.Live move
                                 && analysis.situation().of(vm).unfit().exclude(move.to()))
                 .count();
     }

@@ -82,9 +82,10 @@ public final class Assignment {
         var changed = new ArrayList<>(placements);
         for (Clone clone : limits.numbered())
             changed.set(clone.index(), changed.get(clone.index()).numbered());
-        limits.excludedNodes()
-                .forEach((clone, nodes) ->
-                        changed.set(clone.index(), changed.get(clone.index()).without(nodes)));
+        for (var excluded : limits.excludedNodes().entrySet()) {
+            int index = excluded.getKey().index();
+            changed.set(index, changed.get(index).without(excluded.getValue()));
+        }
         return with(changed, conditions);
     }
 
@@ -121,6 +122,10 @@ public final class Assignment {
         return placementOf(resource).node();
     }
 
+    public boolean isOn(Primitive resource, Node node) {
+        return node(resource).orElse(null) == node;
+    }
+
     /// The node that all assigned primitives of the resource share; empty if there is none or more than one.
     public Optional<Node> location(Resource resource) {
         return CollectiveLocation.shared(resource, this::node);
@@ -135,6 +140,13 @@ public final class Assignment {
     /// group or clone has the highest role of its children, and a bundle is always UNKNOWN.
     public Role nextRole(Resource resource) {
         return highest(resource, ResourcePlacement::next);
+    }
+
+    /// Like [#nextRole], but never UNKNOWN: if no role was decided, it follows from whether the resource has a node.
+    public Role effectiveNextRole(Primitive resource) {
+        Role next = nextRole(resource);
+        if (next != Role.UNKNOWN) return next;
+        return node(resource).isPresent() ? Role.STARTED : Role.STOPPED;
     }
 
     private Role highest(Resource resource, Function<ResourcePlacement, Role> role) {

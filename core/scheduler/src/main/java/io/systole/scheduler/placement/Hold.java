@@ -6,6 +6,7 @@ import io.systole.model.MemoryAttributes;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
 /// Keeps a resource on its node, even if the node's state or colocated resources would make it leave. The policy `continuity`
@@ -20,6 +21,12 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
         KEEP_NODE,
         /// The resource keeps its node and keeps running, whatever happens to the resources it depends on.
         KEEP_RUNNING
+    }
+
+    /// Keeps an active resource on its current node.
+    public static Hold inPlace(Primitive resource, Situation situation, HoldReason reason) {
+        Node node = situation.currentNode(resource).orElseThrow();
+        return new Hold(resource, node, Strength.KEEP_NODE, reason);
     }
 
     @Override

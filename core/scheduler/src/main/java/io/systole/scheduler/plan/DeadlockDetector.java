@@ -78,15 +78,12 @@ public final class DeadlockDetector {
             for (PlannedAction action : plan.chosen())
                 if (detector.isStuck(action)) {
                     more.add(action);
-                    if (isMigrationStep(action)) more.addAll(detector.actionsOfMigration(action));
+                    if (action.task().isMigration())
+                        more.addAll(detector.actionsOfMigration(action));
                 }
             if (more.equals(stuckActions)) return stuckActions;
             stuckActions = more;
         }
-    }
-
-    private static boolean isMigrationStep(PlannedAction action) {
-        return action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
     }
 
     /// Returns all actions of the resource that this `migrate_to` or `migrate_from` moves, except its monitors and the

@@ -133,15 +133,12 @@ public final class PlanDraft {
             @Nullable Node node,
             Necessity necessity) {
         String key = resource.id() + "_" + task + "_" + interval.millis();
-        var action =
-                new Action(
-                        revision, actions.size() + 1, key, task, interval.millis(), resource, node);
+        var action = create(key, task, interval.millis(), resource, node);
         details.metaOf(resource, task, interval, key).forEach(action::setMeta);
         action.setPrerequisite(details.prerequisiteOf(resource, task));
         if (necessity == Necessity.REQUIRED) action.require();
         // The DC can delete a history even if its node is offline.
         if (task.equals(Task.FORGET_HISTORY)) action.allowOnDc();
-        register(action);
 
         return action;
     }
@@ -155,9 +152,17 @@ public final class PlanDraft {
         return action;
     }
 
-    private void register(Action action) {
+    private Action create(
+            String key,
+            TaskName task,
+            long millis,
+            @Nullable Resource resource,
+            @Nullable Node node) {
+        int id = actions.size() + 1;
+        var action = new Action(revision, id, key, task, millis, resource, node);
         actions.add(action);
         revision.advance();
+        return action;
     }
 
     /// Returns a number that changes whenever an action is added or gets its node, and when it becomes required or optional,
@@ -223,19 +228,10 @@ public final class PlanDraft {
             if (necessity == Necessity.REQUIRED) known.get().require();
             return known.get();
         }
-        var action =
-                new Action(
-                        revision,
-                        actions.size() + 1,
-                        key,
-                        task,
-                        /* intervalMillis= */ 0,
-                        collective,
-                        /* node= */ null);
+        var action = create(key, task, /* millis= */ 0, collective, /* node= */ null);
         details.metaOf(collective, task, Interval.ONCE, key).forEach(action::setMeta);
         if (necessity == Necessity.REQUIRED) action.require();
         action.setPseudo(true);
-        register(action);
         actionIndex(collective).addNamed(action);
         return action;
     }
@@ -248,17 +244,8 @@ public final class PlanDraft {
             updateNecessity(known.get(), resource, necessity);
             return known.get();
         }
-        var action =
-                new Action(
-                        revision,
-                        actions.size() + 1,
-                        key,
-                        task,
-                        /* intervalMillis= */ 0,
-                        resource,
-                        node);
+        var action = create(key, task, /* millis= */ 0, resource, node);
         details.metaOf(resource, task, Interval.ONCE, key).forEach(action::setMeta);
-        register(action);
         actionIndex(resource).addNamed(action);
         updateNecessity(action, resource, necessity);
         action.setOwnParameters(details.parametersOf(action, node));
@@ -275,16 +262,7 @@ public final class PlanDraft {
     public Action clusterAction(String key, TaskName task, Optional<Node> node) {
         var known = clusterActions.get(key);
         if (known != null) return known;
-        var action =
-                new Action(
-                        revision,
-                        actions.size() + 1,
-                        key,
-                        task,
-                        /* intervalMillis= */ 0,
-                        /* resource= */ null,
-                        node.orElse(null));
-        register(action);
+        var action = create(key, task, /* millis= */ 0, /* resource= */ null, node.orElse(null));
         clusterActions.put(key, action);
         return action;
     }

@@ -31,13 +31,11 @@ public record ColocatedMigrations(PlanDraft draft, Situation situation, Needs ne
         // Needs that apply only while the dependant is promoted are left out.
         for (Need need : needs.of(dependant))
             if (need.kind() == Need.Kind.COLOCATION && !need.whenPromoted())
-                need.resource()
-                        .forEachPrimitive(partner -> {
-                            if (draft.moveOf(dependant)
-                                    instanceof MoveKind.Live(var from, var to, _))
-                                add(dependant, from, to, partner, need);
-                            else startAfterArrival(dependant, partner);
-                        });
+                for (Primitive partner : need.resource().primitives()) {
+                    if (draft.moveOf(dependant) instanceof MoveKind.Live(var from, var to, _))
+                        add(dependant, from, to, partner, need);
+                    else startAfterArrival(dependant, partner);
+                }
     }
 
     private void startAfterArrival(Primitive dependant, Primitive partner) {

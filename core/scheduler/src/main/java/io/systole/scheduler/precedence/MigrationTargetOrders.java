@@ -3,7 +3,6 @@ package io.systole.scheduler.precedence;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.systole.model.Task;
-import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -48,11 +47,8 @@ public record MigrationTargetOrders(PlanDraft draft, Situation situation, Assign
         if (unrecorded.isEmpty()) return;
         Map<Node, Long> free = memory.free();
         for (Primitive vm : memory.vms())
-            assignment
-                    .node(vm)
-                    .ifPresent(host ->
-                            free.computeIfPresent(
-                                    host, (_, left) -> left - memory.need(List.of(vm), host)));
+            if (assignment.node(vm).orElse(null) instanceof Node host)
+                free.computeIfPresent(host, (_, left) -> left - memory.need(List.of(vm), host));
         List<Action> probes =
                 unrecorded.stream()
                         .flatMap(it -> draft.actionsOf(it).stream())
@@ -62,12 +58,12 @@ public record MigrationTargetOrders(PlanDraft draft, Situation situation, Assign
             if (draft.moveOf(vm) instanceof MoveKind.Live(var from, var to, var _)
                     && situation.of(from).isClean()
                     && !situation.of(from).shuttingDown()
-                    && free.getOrDefault(to, Long.MAX_VALUE) < memory.need(unrecorded, to))
-                draft.newest(vm, Task.MIGRATE_TO, from)
-                        .ifPresent(migration ->
-                                probes.forEach(it ->
-                                        draft.relate(
-                                                it, migration, OrderFlag.PLAIN, OrderFlag.YIELDS)));
+                    && free.getOrDefault(to, Long.MAX_VALUE) < memory.need(unrecorded, to)) {
+                Action migration = draft.newest(vm, Task.MIGRATE_TO, from).orElse(null);
+                if (migration == null) continue;
+                for (Action probe : probes)
+                    draft.relate(probe, migration, OrderFlag.PLAIN, OrderFlag.YIELDS);
+            }
     }
 
     /// Returns, by node, the probes of the resources that seem to be down, and would take room.
@@ -83,7 +79,7 @@ public record MigrationTargetOrders(PlanDraft draft, Situation situation, Assign
     }
 
     private boolean countsCapacity() {
-        return situation.inventory().options().placement() != PlacementStrategy.DEFAULT;
+        return situation.inventory().options().countsCapacity();
     }
 
     private boolean takesRoom(Primitive resource) {

@@ -6,7 +6,6 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.BootDependency;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.need.PostponedBoots;
@@ -62,8 +61,7 @@ public final class RestartsAfterBoot {
         Set<Primitive> postponed =
                 PostponedBoots.of(situation, needs, this::isProbed, this::isStopped);
         boolean hasChanged = false;
-        for (Resource resource : situation.inventory().all()) {
-            if (!(resource instanceof Primitive dependant)) continue;
+        for (Primitive dependant : situation.inventory().primitives()) {
             if (!situation.of(dependant).isActive() && isProbed(dependant))
                 orderProbesBeforeBoots(dependant);
             if (!mayRestart(dependant)) continue;
@@ -170,17 +168,13 @@ public final class RestartsAfterBoot {
     /// Whether the action starts a member of a cloned group that has first stopped with its node. The orderings miss that
     /// outage of the last whole instance if a part of another one stays up.
     private boolean isForcedRestart(Action action) {
-        return startedBy(action)
-                .filter(it ->
-                        it.top() instanceof Clone
-                                && it.parent().orElseThrow() instanceof Group
-                                && situation.isServing(it)
-                                && !it.isMigratable()
-                                && situation
-                                        .of(situation.currentNode(it).orElseThrow())
-                                        .shuttingDown()
-                                && !handover.startsBeforeStop(it))
-                .isPresent();
+        return startedBy(action).orElse(null) instanceof Primitive it
+                && it.top() instanceof Clone
+                && it.parent().orElseThrow() instanceof Group
+                && situation.isServing(it)
+                && !it.isMigratable()
+                && situation.of(situation.currentNode(it).orElseThrow()).shuttingDown()
+                && !handover.startsBeforeStop(it);
     }
 
     private Optional<Primitive> startedBy(Action action) {

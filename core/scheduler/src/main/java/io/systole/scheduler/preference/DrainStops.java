@@ -8,7 +8,6 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
@@ -29,8 +28,7 @@ final class DrainStops {
     static void apply(ScoreTableBuilder builder) {
         if (!builder.inventory().policy().has(Behavior.HOLD_WITHOUT_CONSENT)) return;
         Map<Primitive, Latest> latest = new HashMap<>();
-        for (Resource resource : builder.inventory().all()) {
-            if (!(resource instanceof Primitive primitive)) continue;
+        for (Primitive primitive : builder.inventory().primitives()) {
             if (primitive.onDrain() != OnDrain.STOP) continue;
             // The histories are searched only if some resource has this option.
             if (latest.isEmpty()) latest.putAll(latestChanges(builder.situation()));

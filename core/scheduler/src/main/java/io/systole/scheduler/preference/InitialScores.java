@@ -11,7 +11,6 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.inventory.ResourceDiscovery;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
-import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +36,7 @@ final class InitialScores {
     }
 
     /// Returns the tables, by resource index.
-    static List<NodeScores> of(Inventory inventory, Situation situation) {
+    static List<NodeScores> of(Inventory inventory) {
         var initial = new InitialScores(inventory);
         var tables = new ArrayList<NodeScores>();
         for (Resource resource : inventory.all()) tables.add(initial.tableOf(resource));
@@ -112,23 +111,19 @@ final class InitialScores {
     /// nodes.
     private void confineBundleParts(Bundle bundle, List<NodeScores> tables) {
         for (Bundle.Replica replica : bundle.replicas()) {
-            replica.node()
-                    .ifPresent(node -> {
-                        bundle.inner().ifPresent(inner -> banFrom(node, tables.get(inner.index())));
-                        replica.instance()
-                                .ifPresent(instance -> {
-                                    var table = new NodeScores(inventory.nodes());
-                                    table.set(node, INSIDE, Cause.BUNDLE, bundle.id());
-                                    table.setDiscovery(node, ResourceDiscovery.EXCLUSIVE);
-                                    tables.set(instance.index(), table);
-                                });
-                    });
-            replica.connection()
-                    .ifPresent(connection -> {
-                        var table = tables.get(connection.index());
-                        for (Node node : table.nodes())
-                            if (node.isConnected()) banFrom(node, table);
-                    });
+            if (replica.node().orElse(null) instanceof Node node) {
+                bundle.inner().ifPresent(inner -> banFrom(node, tables.get(inner.index())));
+                if (replica.instance().orElse(null) instanceof Primitive instance) {
+                    var table = new NodeScores(inventory.nodes());
+                    table.set(node, INSIDE, Cause.BUNDLE, bundle.id());
+                    table.setDiscovery(node, ResourceDiscovery.EXCLUSIVE);
+                    tables.set(instance.index(), table);
+                }
+            }
+            if (replica.connection().orElse(null) instanceof Primitive connection) {
+                var table = tables.get(connection.index());
+                for (Node node : table.nodes()) if (node.isConnected()) banFrom(node, table);
+            }
         }
     }
 

@@ -33,27 +33,17 @@ final class Stickiness {
     private static Map<Primitive, Node> returning(ScoreTableBuilder builder) {
         var inventory = builder.inventory();
         var hosts = new LinkedHashMap<Primitive, Node>();
-        for (var shutdown :
-                inventory
-                        .options()
-                        .shutdown()
-                        .filter(it -> it.isReturning(inventory.now()))
-                        .stream()
-                        .toList())
-            shutdown.ran()
-                    .forEach((host, ran) -> {
-                        for (String id : ran)
-                            for (Primitive it :
-                                    inventory
-                                            .resource(id)
-                                            .map(Resource::primitives)
-                                            .orElse(List.of()))
-                                if (!builder.situation().isServing(it))
-                                    inventory
-                                            .node(host.value())
-                                            .filter(builder.of(it)::has)
-                                            .ifPresent(node -> hosts.put(it, node));
-                    });
+        var shutdown = inventory.options().shutdown().filter(it -> it.isReturning(inventory.now()));
+        if (shutdown.isEmpty()) return hosts;
+        for (var ran : shutdown.get().ran().entrySet()) {
+            Node node = inventory.node(ran.getKey().value()).orElse(null);
+            if (node == null) continue;
+            for (String id : ran.getValue())
+                for (Primitive it :
+                        inventory.resource(id).map(Resource::primitives).orElse(List.of()))
+                    if (!builder.situation().isServing(it) && builder.of(it).has(node))
+                        hosts.put(it, node);
+        }
         return hosts;
     }
 

@@ -114,12 +114,7 @@ public final class PromotionScores {
 
     /// Reads the node's attribute. With `container-attribute-target=host`, a guest node uses the attribute of its host.
     private Optional<String> attribute(Primitive primitive, Node node, String attribute) {
-        boolean ofHost =
-                node.isGuest()
-                        && primitive
-                                .meta("container-attribute-target")
-                                .filter("host"::equalsIgnoreCase)
-                                .isPresent();
+        boolean ofHost = node.isGuest() && primitive.usesHostAttributes();
         if (!ofHost) return node.attribute(attribute);
         return node.launcher()
                 .flatMap(launcher -> hostOf(launcher, primitive))

@@ -20,13 +20,8 @@ public final class AwaitedJobs {
             situation
                     .diskJob(vm)
                     .filter(_ -> situation.of(vm).requiredNode().isEmpty())
-                    .ifPresent(job ->
-                            holds.add(
-                                    new Hold(
-                                            vm,
-                                            situation.currentNode(vm).orElseThrow(),
-                                            Hold.Strength.KEEP_NODE,
-                                            new HoldReason.AwaitsJob(job))));
+                    .map(job -> Hold.inPlace(vm, situation, new HoldReason.AwaitsJob(job)))
+                    .ifPresent(holds::add);
         return holds;
     }
 }

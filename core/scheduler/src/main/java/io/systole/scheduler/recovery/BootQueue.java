@@ -4,7 +4,6 @@ import io.systole.model.Interval;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
@@ -49,9 +48,8 @@ final class BootQueue {
         var inventory = situation.inventory();
         if (!BootWait.isPossibleIn(inventory)) return Map.of();
         var queue = new BootQueue(situation);
-        for (Resource resource : inventory.all())
-            if (resource instanceof Primitive vm
-                    && vm.isVm()
+        for (Primitive vm : inventory.primitives())
+            if (vm.isVm()
                     && situation.isServing(vm)
                     && !plan.stops(vm, situation.currentNode(vm).orElseThrow())) queue.noteBoot(vm);
         queue.admit(new PlanPaths(plan), deferred);
@@ -96,15 +94,8 @@ final class BootQueue {
         var boots = new ArrayList<Boot>();
         for (PlannedAction start : paths.chosen(it -> isBoot(it) && !deferred.contains(it))) {
             var followers = paths.withSuccessors(List.of(start));
-            boots.add(
-                    new Boot(
-                            start,
-                            followers,
-                            followers.stream()
-                                    .filter(BootQueue::isBoot)
-                                    .mapToInt(this::priority)
-                                    .max()
-                                    .orElseThrow()));
+            var priorities = followers.stream().filter(BootQueue::isBoot).mapToInt(this::priority);
+            boots.add(new Boot(start, followers, priorities.max().orElseThrow()));
         }
         boots.sort(
                 Comparator.comparingInt(Boot::priority)

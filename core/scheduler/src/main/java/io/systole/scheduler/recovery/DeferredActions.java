@@ -1,5 +1,6 @@
 package io.systole.scheduler.recovery;
 
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.model.Task;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanPaths;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// The actions of a plan that the controller gets only in a later transition, because it decides nothing else while one lasts. They
 /// wait for the service of a VM ([AwaitedServices]), for their turn to boot ([BootQueue]), or for the hosts that are still booting
@@ -24,24 +26,15 @@ public final class DeferredActions {
     public DeferredActions(ActionPlan plan, Situation situation) {
         services = new AwaitedServices(plan, situation);
         all.addAll(services.actions());
-        situation
-                .hostWait()
-                .ifPresent(wait -> {
-                    // Pacemaker would fence a host that it has not seen yet, and put its VMs on the
-                    // others.
-                    var paths = new PlanPaths(plan);
-                    all.addAll(
-                            paths.withSuccessors(
-                                    paths.chosen(it ->
-                                            it.is(Task.START)
-                                                    || (it.isFencing()
-                                                            && wait.hosts()
-                                                                    .contains(
-                                                                            it.node()
-                                                                                    .orElseThrow()
-                                                                                    .name())))));
-                    situation.changes().at(wait.until());
-                });
+        if (situation.hostWait().orElse(null) instanceof ClusterShutdown.HostWait wait) {
+            // Pacemaker would fence a host that it has not seen yet, and put its VMs on the others.
+            var paths = new PlanPaths(plan);
+            Predicate<PlannedAction> fencesAwaited =
+                    it -> it.isFencing() && wait.hosts().contains(it.node().orElseThrow().name());
+            all.addAll(
+                    paths.withSuccessors(paths.chosen(fencesAwaited.or(it -> it.is(Task.START)))));
+            situation.changes().at(wait.until());
+        }
         queued = BootQueue.of(plan, situation, all);
         all.addAll(queued.keySet());
     }

@@ -10,6 +10,7 @@ import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.transfer.UrgentWork;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -148,17 +149,13 @@ public final class PostponedMigrations {
     /// Holds each VM on its source, if `work` returns something that the VM gives way to.
     private List<Hold> holds(
             Stream<Primitive> vms, Function<Primitive, Optional<UrgentWork>> work) {
-        return vms.flatMap(vm ->
-                        work
-                                .apply(vm)
-                                .map(it ->
-                                        new Hold(
-                                                vm,
-                                                source(vm),
-                                                Hold.Strength.KEEP_NODE,
-                                                new HoldReason.GivesWay(it)))
-                                .stream())
-                .toList();
+        var holds = new ArrayList<Hold>();
+        for (Primitive vm : vms.toList())
+            work.apply(vm)
+                    .map(HoldReason.GivesWay::new)
+                    .ifPresent(
+                            it -> holds.add(new Hold(vm, source(vm), Hold.Strength.KEEP_NODE, it)));
+        return holds;
     }
 
     private Node source(Primitive vm) {

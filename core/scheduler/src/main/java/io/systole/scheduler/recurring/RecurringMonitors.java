@@ -84,15 +84,9 @@ public final class RecurringMonitors {
     private Optional<Action> startOf(Primitive resource) {
         Optional<Node> node = assignment.node(resource);
         if (node.isEmpty() || assignment.of(node.get()).maintenance()) return Optional.empty();
-        if (nextRole(resource) == Role.STOPPED && assignment.isManaged(resource))
-            return Optional.empty();
+        if (assignment.effectiveNextRole(resource) == Role.STOPPED
+                && assignment.isManaged(resource)) return Optional.empty();
         return Optional.of(draft.obtain(resource, Task.START, node, Necessity.OPTIONAL));
-    }
-
-    private Role nextRole(Primitive resource) {
-        Role next = assignment.nextRole(resource);
-        if (next != Role.UNKNOWN) return next;
-        return assignment.node(resource).isPresent() ? Role.STARTED : Role.STOPPED;
     }
 
     /// Returns the enabled operations that can recur, except those that are defined twice with the same interval.
@@ -133,7 +127,7 @@ public final class RecurringMonitors {
     private void planWhileActive(
             Primitive resource, OperationDefinition operation, Role role, Action start) {
         Node node = assignment.node(resource).orElseThrow();
-        Role nextRole = nextRole(resource);
+        Role nextRole = assignment.effectiveNextRole(resource);
         var existing = existingAction(resource, operation, node);
         // An operation that is already active keeps running, unless the resource restarts.
         boolean isAlreadyActive =
@@ -225,7 +219,7 @@ public final class RecurringMonitors {
         if (!resource.isUnique()) return;
         Interval interval = operation.interval();
         Optional<Node> assigned = assignment.node(resource);
-        Role nextRole = nextRole(resource);
+        Role nextRole = assignment.effectiveNextRole(resource);
         for (Node node : situation.inventory().nodes()) {
             var existing = existingAction(resource, operation, node);
             if (assigned.filter(node::equals).isPresent()) {

@@ -2,7 +2,6 @@ package io.systole.scheduler.replanning;
 
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -81,7 +80,7 @@ public final class AvailableNodes {
     }
 
     public boolean hasRoom(Primitive resource, Node node) {
-        return situation.inventory().options().placement() == PlacementStrategy.DEFAULT
+        return !situation.inventory().options().countsCapacity()
                 || room(node).suffices(Utilization.neededBy(resource));
     }
 
@@ -92,9 +91,8 @@ public final class AvailableNodes {
 
     private Utilization countRoom(Node node) {
         Utilization room = Utilization.read(node.utilization());
-        for (Resource other : situation.inventory().all())
-            if (other instanceof Primitive primitive && countsOn(primitive, node))
-                room = room.minus(Utilization.neededBy(primitive));
+        for (Primitive primitive : situation.inventory().primitives())
+            if (countsOn(primitive, node)) room = room.minus(Utilization.neededBy(primitive));
         return room;
     }
 

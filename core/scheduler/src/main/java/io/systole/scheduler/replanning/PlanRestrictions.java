@@ -15,10 +15,6 @@ public record PlanRestrictions(List<FixedPlacement> fixedPlacements, List<Holds.
         return NONE.withFixedPlacements(List.of(fixed));
     }
 
-    public static PlanRestrictions by(Holds.Ban ban) {
-        return NONE.withBans(List.of(ban));
-    }
-
     public PlanRestrictions withFixedPlacements(List<? extends FixedPlacement> more) {
         return new PlanRestrictions(
                 Stream.<FixedPlacement>concat(fixedPlacements.stream(), more.stream()).toList(),

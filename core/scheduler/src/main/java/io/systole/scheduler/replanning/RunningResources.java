@@ -12,7 +12,6 @@ import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
-import java.util.Optional;
 import java.util.Set;
 
 /// Answers the queries that hold rules have about a running resource: whether and where it can be held, and what it is colocated
@@ -71,7 +70,7 @@ public record RunningResources(Situation situation, Constraints constraints) {
     public boolean staysOn(Primitive resource, Node node, Assignment assignment) {
         return canBeHeld(resource)
                 && !settlesMigration(resource)
-                && assignment.node(resource).equals(Optional.of(node));
+                && assignment.isOn(resource, node);
     }
 
     public Hold hold(Primitive resource, HoldReason reason) {

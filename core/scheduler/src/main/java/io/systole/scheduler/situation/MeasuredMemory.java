@@ -4,11 +4,9 @@ import io.systole.cib.status.MemoryReport;
 import io.systole.model.Behavior;
 import io.systole.model.MemoryAttributes;
 import io.systole.scheduler.hostfact.UnfitHosts;
-import io.systole.scheduler.inventory.ClusterOptions;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,18 +57,18 @@ public final class MeasuredMemory {
                         .flatMap(MemoryAttributes::overcommit)
                         .orElse(1.0);
         var reports = new ArrayList<String>();
-        for (Node host : inventory.nodes())
-            host.attribute(MemoryReport.ATTRIBUTE)
-                    .ifPresent(report -> {
-                        reports.add(report);
-                        if (situation.of(host).isReachable())
-                            MemoryReport.capacityIn(report)
-                                    .ifPresent(it -> capacities.put(host, (long) (it * factor)));
-                    });
+        for (Node host : inventory.nodes()) {
+            String report = host.attribute(MemoryReport.ATTRIBUTE).orElse(null);
+            if (report == null) continue;
+            reports.add(report);
+            if (situation.of(host).isReachable())
+                MemoryReport.capacityIn(report)
+                        .ifPresent(it -> capacities.put(host, (long) (it * factor)));
+        }
         if (reports.isEmpty()) return;
         Map<String, Long> reported = MemoryReport.largestSizes(reports);
-        for (Resource resource : inventory.all())
-            if (resource instanceof Primitive vm && vm.agent().isLibvirtOrXen()) {
+        for (Primitive vm : inventory.primitives())
+            if (vm.agent().isLibvirtOrXen()) {
                 // No host can read a definition before its storage has started.
                 long size = reported.containsKey(vm.id()) ? reported.get(vm.id()) : vm.memory();
                 if (size == 0) continue;
@@ -81,7 +79,7 @@ public final class MeasuredMemory {
 
     /// Whether capacities of memory are declared, and `placement-strategy` puts them in force.
     public static boolean isDeclared(Inventory inventory) {
-        return inventory.options().placement() != ClusterOptions.PlacementStrategy.DEFAULT
+        return inventory.options().countsCapacity()
                 && inventory.nodes().stream()
                         .anyMatch(it ->
                                 MemoryAttributes.NAMES.stream()

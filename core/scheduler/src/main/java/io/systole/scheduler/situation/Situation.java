@@ -169,8 +169,12 @@ public interface Situation {
 
     /// Whether the resource is down, or will be unless it leaves a node that shuts down.
     default boolean isDownOrLosesNode(Primitive resource) {
-        return !isServing(resource)
-                || of(resource).active().stream().anyMatch(node -> of(node).shuttingDown());
+        return !isServing(resource) || isOnLeavingNode(resource);
+    }
+
+    /// Whether the resource is active on a node that shuts down, where a hold does not last.
+    default boolean isOnLeavingNode(Resource resource) {
+        return of(resource).active().stream().anyMatch(node -> of(node).shuttingDown());
     }
 
     /// Returns the hosts for which the first starts after `systole shutdown` wait. Without probes nothing shows since when.

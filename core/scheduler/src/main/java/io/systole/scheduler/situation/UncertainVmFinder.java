@@ -2,7 +2,7 @@ package io.systole.scheduler.situation;
 
 import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.HistoryEntry;
-import io.systole.model.ExecutionStatus;
+import io.systole.cib.status.MigrationRoute;
 import io.systole.model.ExitCode;
 import io.systole.model.ForeignText;
 import io.systole.model.GuestCapability;
@@ -107,16 +107,13 @@ public final class UncertainVmFinder {
                         .toList();
         if (!failed.stream().allMatch(it -> it.task().isMigration())) return Optional.empty();
         // The VM most likely runs on the node whose operation has failed, so that node comes first.
-        return failed.stream()
-                .flatMap(entry ->
-                        entry
-                                .route()
-                                .map(it ->
-                                        entry.task().equals(Task.MIGRATE_TO)
-                                                ? new BlockedMigration(it.source(), it.target())
-                                                : new BlockedMigration(it.target(), it.source()))
-                                .stream())
-                .findFirst();
+        for (var entry : failed)
+            if (entry.route().orElse(null) instanceof MigrationRoute it)
+                return Optional.of(
+                        entry.task().equals(Task.MIGRATE_TO)
+                                ? new BlockedMigration(it.source(), it.target())
+                                : new BlockedMigration(it.target(), it.source()));
+        return Optional.empty();
     }
 
     /// Describes a VM that has left its source, but that the agent on the target can't look for.
@@ -149,22 +146,16 @@ public final class UncertainVmFinder {
     /// the hosts are probed again.
     private Optional<UncertainVm> copyingAfterTimeout() {
         var inventory = situation.inventory();
-        return situation.failedOperations().stream()
-                .filter(it ->
-                        it.resource() == resource
-                                && it.entry().task().equals(Task.MIGRATE_TO)
-                                && it.entry().status() == ExecutionStatus.TIMED_OUT.code())
-                .filter(it ->
-                        TransferMode.of(inventory.parameters(resource, Optional.of(it.node())))
-                                .outlivesAgent())
-                .flatMap(it ->
-                        it
-                                .entry()
-                                .route()
-                                .flatMap(route -> inventory.node(route.target().value()))
-                                .map(target -> stillCopying(it.node(), target))
-                                .stream())
-                .findFirst();
+        for (FailedOperation failed : situation.failedOperations()) {
+            var entry = failed.entry();
+            if (failed.resource() != resource) continue;
+            if (!entry.task().equals(Task.MIGRATE_TO) || !entry.hasTimedOut()) continue;
+            var mode = TransferMode.of(inventory.parameters(resource, Optional.of(failed.node())));
+            var target = entry.route().flatMap(route -> inventory.node(route.target().value()));
+            if (mode.outlivesAgent() && target.isPresent())
+                return Optional.of(stillCopying(failed.node(), target.get()));
+        }
+        return Optional.empty();
     }
 
     /// Describes a VM whose memory transfer continues although `migrate_to` has ended.

@@ -23,18 +23,13 @@ record AbsentGuests(SituationBuilder builder, OperationHistories status) {
         if (!inventory.policy().has(Behavior.CHECK_ABSENT_GUESTS)) return crashes;
         var domains = new DomainReports(inventory, status);
         for (Resource resource : inventory.topLevel())
-            resource.forEachPrimitive(vm -> {
-                for (Node node : builder.of(vm).active)
-                    if (domains.current(vm, node).orElse(null) == DomainState.ABSENT
-                            && isAtRest(vm, node))
-                        SuspectedCrash.of(
-                                        inventory,
-                                        vm,
-                                        node,
-                                        HistoryOrder.sorted(
-                                                status.entries(node.name().value(), vm.id())))
-                                .ifPresent(crashes::add);
-            });
+            for (Primitive vm : resource.primitives())
+                for (Node node : builder.of(vm).active) {
+                    boolean isAbsent = domains.current(vm, node).orElse(null) == DomainState.ABSENT;
+                    if (!isAbsent || !isAtRest(vm, node)) continue;
+                    var entries = HistoryOrder.sorted(status.entries(node.name().value(), vm.id()));
+                    SuspectedCrash.of(inventory, vm, node, entries).ifPresent(crashes::add);
+                }
         return crashes;
     }
 

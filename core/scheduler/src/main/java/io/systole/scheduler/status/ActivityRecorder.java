@@ -97,12 +97,9 @@ final class ActivityRecorder {
                             new ScoreChange.BanFromAll(activity.resource, "multiply active"));
             case BLOCK -> {
                 activity.block();
-                activity.resource
-                        .parent()
-                        .filter(ActivityRecorder::blocksTogether)
-                        .ifPresent(parent -> {
-                            for (Resource child : parent.children()) builder.of(child).block();
-                        });
+                var parent = activity.resource.parent().filter(ActivityRecorder::blocksTogether);
+                if (parent.isPresent())
+                    for (Resource child : parent.get().children()) builder.of(child).block();
             }
             // These take effect later, when the stops are planned.
             case STOP_UNEXPECTED, STOP_START -> {}

@@ -119,11 +119,9 @@ final class HistoryResolver {
                 migratingInstance(clone, base, node.node)
                         .or(() -> choose(clone, base, node))
                         .filter(chosen -> mayTakeHistory(chosen, clone, node))
-                        .orElseGet(() ->
-                                member(builder.inventoryBuilder.addInstance(clone), base)
-                                        .orElseThrow(() ->
-                                                new IllegalStateException(
-                                                        clone + " has no member " + base)));
+                        .or(() -> member(builder.inventoryBuilder.addInstance(clone), base))
+                        .orElseThrow(
+                                () -> new IllegalStateException(clone + " has no member " + base));
         // Some histories contain a migration from a node to itself, which is ignored.
         endpoints
                 .otherEnd(id, node.node.name().value())

@@ -81,16 +81,11 @@ public final class PlanVerifier {
         for (Copy copy : used) {
             if (!copy.isUp(need.promoted())
                     || hasNeverServed(copy, need.promoted() ? Task.PROMOTE : Task.START)) continue;
-            copy.down(need.promoted())
-                    .filter(step -> isStillNeeded(copy, step, user, need, used))
-                    .filter(_ -> !mustStop(copy))
-                    .ifPresent(step ->
-                            violations.add(
-                                    new PlanViolation.TakenAway(
-                                            step,
-                                            user.resource.baseId(),
-                                            user.node.name(),
-                                            need.constraint())));
+            Step step = copy.down(need.promoted()).orElse(null);
+            if (step != null && isStillNeeded(copy, step, user, need, used) && !mustStop(copy))
+                violations.add(
+                        new PlanViolation.TakenAway(
+                                step, user.resource.baseId(), user.node.name(), need.constraint()));
         }
     }
 
@@ -183,15 +178,14 @@ public final class PlanVerifier {
 
     /// Whether the user migrates to a node on which a used copy comes up before the arrival, and stays up.
     private boolean arrivesBesideLastingCopy(Copy user, Requirement need, List<Copy> used) {
-        return copies.of(Requirements.idOf(user.resource)).stream()
-                .filter(it -> it.resource == user.resource && it.arrival().isPresent())
-                .anyMatch(target ->
-                        beside(target, used).stream()
-                                .anyMatch(it ->
-                                        staysUp(it, need)
-                                                && order.precedes(
-                                                        it.up(need.promoted()),
-                                                        target.arrival().orElseThrow())));
+        for (Copy target : copies.of(Requirements.idOf(user.resource))) {
+            Step arrival = target.arrival().orElse(null);
+            if (target.resource != user.resource || arrival == null) continue;
+            for (Copy it : beside(target, used))
+                if (staysUp(it, need) && order.precedes(it.up(need.promoted()), arrival))
+                    return true;
+        }
+        return false;
     }
 
     /// Whether the copy stays up, after its restart if there is one.

@@ -47,6 +47,12 @@ final class Requirements {
             int minimum,
             boolean promoted,
             boolean whenPromoted) {
+        static Requirement of(
+                String id, Kind kind, String used, boolean promoted, boolean whenPromoted) {
+            return new Requirement(
+                    id, kind, List.of(used), /* minimum= */ 1, promoted, whenPromoted);
+        }
+
         Requirement toStart() {
             return new Requirement(
                     constraint, Kind.TO_START, anyOf, minimum, promoted, whenPromoted);
@@ -95,13 +101,8 @@ final class Requirements {
                 for (String member : members(first))
                     addOrdered(
                             force,
-                            new Requirement(
-                                    id,
-                                    Kind.TO_RUN,
-                                    List.of(member),
-                                    /* minimum= */ 1,
-                                    promotes(first),
-                                    promotes(then)),
+                            Requirement.of(
+                                    id, Kind.TO_RUN, member, promotes(first), promotes(then)),
                             then);
             }
             case Ordering.AtLeast(var id, _, var minimum, var firsts, var thens, var force) -> {
@@ -177,13 +178,7 @@ final class Requirements {
                 if (!startsLater(used, dependant))
                     add(
                             dependant,
-                            new Requirement(
-                                    rule.id(),
-                                    Kind.BESIDE,
-                                    List.of(used),
-                                    /* minimum= */ 1,
-                                    promoted,
-                                    whenPromoted));
+                            Requirement.of(rule.id(), Kind.BESIDE, used, promoted, whenPromoted));
     }
 
     /// Whether `resource` is ordered to start after `than`, directly or indirectly. If so, `than` can't need `resource`.

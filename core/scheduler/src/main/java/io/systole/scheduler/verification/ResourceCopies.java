@@ -5,7 +5,6 @@ import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.Situation;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
@@ -77,8 +76,7 @@ final class ResourceCopies {
 
     ResourceCopies(Situation situation, TransitionGraph graph) {
         for (Node node : situation.inventory().nodes()) nodes.put(node.name().value(), node);
-        for (Resource resource : situation.inventory().all()) {
-            if (!(resource instanceof Primitive primitive)) continue;
+        for (Primitive primitive : situation.inventory().primitives()) {
             resources.putIfAbsent(name(primitive), primitive);
             var activity = situation.of(primitive);
             for (Node node : activity.active()) obtainCopy(primitive, node, activity.role());
@@ -134,13 +132,13 @@ final class ResourceCopies {
 
     /// Returns the step's resource. For an anonymous clone that is the instance on the step's node, or else the first.
     Optional<Primitive> resourceOf(Step step) {
-        return step.resource()
-                .flatMap(name ->
-                        step.target()
-                                .map(target -> nodes.get(target.name()))
-                                .map(node -> copies.get(new Place(name.id(), node)))
-                                .map(copy -> copy.resource)
-                                .or(() -> Optional.ofNullable(resources.get(name.id()))));
+        if (step.resource().isEmpty()) return Optional.empty();
+        String id = step.resource().orElseThrow().id();
+        return step.target()
+                .map(target -> nodes.get(target.name()))
+                .map(node -> copies.get(new Place(id, node)))
+                .map(copy -> copy.resource)
+                .or(() -> Optional.ofNullable(resources.get(id)));
     }
 
     Collection<Copy> all() {
