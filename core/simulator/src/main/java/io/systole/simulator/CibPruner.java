@@ -2,6 +2,7 @@ package io.systole.simulator;
 
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
+import io.systole.cib.document.TreeEdit;
 import io.systole.cib.xml.CibReader;
 import java.util.HashSet;
 import java.util.List;
@@ -16,14 +17,11 @@ public final class CibPruner {
 
     public static Cib of(Cib cib) {
         var removable = removable(cib.root());
-        var root =
-                cib.root()
-                        .changingChild("status", status -> withoutAbsences(status, removable))
-                        .changingChild(
-                                "configuration",
-                                configuration ->
-                                        configuration.changingChild(
-                                                "crm_config", CibPruner::withoutProbes));
+        var root = cib.root().changingChild("status", it -> withoutAbsences(it, removable));
+        root =
+                root.changingChild(
+                        "configuration",
+                        it -> it.changingChild("crm_config", CibPruner::withoutProbes));
         return CibReader.fromTree(root, cib.pacemaker());
     }
 
@@ -31,61 +29,34 @@ public final class CibPruner {
     /// that found nothing is evidence of where the resource runs.
     private static Set<String> removable(Element root) {
         var removable = new HashSet<String>();
-        root.child("configuration")
-                .flatMap(configuration -> configuration.child("resources"))
-                .ifPresent(resources -> {
-                    for (Element element : resources.children()) {
-                        if (element.is("primitive")) removable.add(element.id());
-                        if (element.is("group"))
-                            for (Element member : element.children()) removable.add(member.id());
-                    }
+        var resources = root.grandchild("configuration", "resources");
+        for (Element element : resources.map(Element::children).orElse(List.of())) {
+            if (element.is("primitive")) removable.add(element.id());
+            if (element.is("group"))
+                for (Element member : element.children()) removable.add(member.id());
+        }
+
+        root.visitChild(
+                "status",
+                element -> {
+                    if (!element.is("lrm_resource")) return;
+                    for (Element entry : element.children())
+                        if (entry.attribute("operation", "").startsWith("migrate"))
+                            removable.remove(element.id());
                 });
-        root.child("status")
-                .ifPresent(status ->
-                        status.visit(element -> {
-                            if (element.is("lrm_resource")
-                                    && element.children().stream()
-                                            .anyMatch(entry ->
-                                                    entry.attribute("operation", "")
-                                                            .startsWith("migrate")))
-                                removable.remove(element.id());
-                        }));
         return removable;
     }
 
     private static Element withoutProbes(Element properties) {
-        var sets =
-                properties.children().stream()
-                        .map(set ->
-                                set.withChildren(
-                                        set.children().stream()
-                                                .filter(pair ->
-                                                        !pair.attribute("name", "")
-                                                                .equals("enable-startup-probes"))
-                                                .toList()))
-                        .toList();
-        return properties
-                .withChildren(sets)
-                .adding(
-                        Element.of("cluster_property_set", "id", "audit")
-                                .adding(
-                                        Element.of(
-                                                "nvpair",
-                                                "id",
-                                                "audit-enable-startup-probes",
-                                                "name",
-                                                "enable-startup-probes",
-                                                "value",
-                                                "false")));
+        String option = "enable-startup-probes";
+        var sets = properties.children().stream().map(it -> TreeEdit.withoutPair(it, option));
+        Element own = Element.of("cluster_property_set", "id", "audit");
+        return properties.withChildren(sets.toList()).adding(TreeEdit.pair(own, option, "false"));
     }
 
     private static Element withoutAbsences(Element element, Set<String> removable) {
         if (element.is("lrm_resources"))
-            return element.withChildren(
-                    element.children().stream()
-                            .filter(history ->
-                                    !(removable.contains(history.id()) && isAbsent(history)))
-                            .toList());
+            return TreeEdit.without(element, it -> removable.contains(it.id()) && isAbsent(it));
         if (element.is("status") || element.is("node_state") || element.is("lrm"))
             return element.withChildren(
                     element.children().stream()

@@ -2,9 +2,9 @@ package io.systole.simulator;
 
 import io.systole.model.Behavior;
 import io.systole.model.OperationKey;
-import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.observe.Observation;
 import io.systole.simulator.RunOutcome.Line;
 import io.systole.simulator.RunOutcome.Outcome;
@@ -33,20 +33,14 @@ final class SimulatedRun {
     /// @param observation the status before the transition, which determines the names of resources
     /// @param failures    operations that fail, as `RSC_TASK_INTERVAL@NODE=RC`
     /// @param policy      PACEMAKER ignores the migration limit, as `crm_simulate` does
-    SimulatedRun(
-            TransitionGraph graph,
-            SimulatedCib document,
-            Observation observation,
-            Instant now,
-            List<String> failures,
-            Policy policy) {
-        this.graph = graph;
+    SimulatedRun(Schedule schedule, SimulatedCib document, Instant now, List<String> failures) {
+        this.graph = schedule.graph();
         this.document = document;
-        this.observation = observation;
+        this.observation = schedule.explanation().observation();
         this.now = now;
         this.failures = failures;
         this.migrations =
-                policy.has(Behavior.MIGRATE_IN_PARALLEL)
+                schedule.input().policy().has(Behavior.MIGRATE_IN_PARALLEL)
                         ? MigrationLimit.of(graph)
                         : MigrationLimit.none();
     }
@@ -123,11 +117,9 @@ final class SimulatedRun {
     }
 
     private boolean operate(Step step) {
-        var resource =
-                step.resource()
-                        .orElseThrow(() ->
-                                new IllegalStateException(
-                                        "step " + step.id() + " is about no resource"));
+        var resource = step.resource().orElse(null);
+        if (resource == null)
+            throw new IllegalStateException("step " + step.id() + " is about no resource");
         String historyName = historyName(resource);
         boolean deletes = step.operation().equals(Task.DELETE);
         String operation =
@@ -140,7 +132,7 @@ final class SimulatedRun {
 
         var node = document.node(nodeOf(step), nodeId(step));
         var failure = forcedFailure(step, historyName, resource.id());
-        failure.ifPresent(forced -> {
+        if (failure.orElse(null) instanceof ForcedFailure forced) {
             lines.add(
                     new Line.Note(
                             "Pretending action "
@@ -150,7 +142,7 @@ final class SimulatedRun {
             var failed = new OperationKey(forced.name(), step.operation(), step.intervalMillis());
             // The repetition of a failed monitor is not counted as another failure.
             if (!step.isMonitorRetry()) node.countFailure(failed, isFatal(step), now, this::log);
-        });
+        }
         var recorded = RecordedOperation.of(step);
         // The monitor after a migration gets a history entry of its own.
         if (step.meta("migration_check").isPresent())
@@ -184,17 +176,10 @@ final class SimulatedRun {
 
     /// Returns the requested failure of this step, if any. A request may use either name of the resource, in any case.
     private Optional<ForcedFailure> forcedFailure(Step step, String historyName, String id) {
+        String operation = step.operation() + "_" + step.intervalMillis();
         for (String specification : failures) {
             for (String name : List.of(historyName, id)) {
-                String head =
-                        name
-                                + "_"
-                                + step.operation()
-                                + "_"
-                                + step.intervalMillis()
-                                + "@"
-                                + nodeOf(step)
-                                + "=";
+                String head = name + "_" + operation + "@" + nodeOf(step) + "=";
                 if (!specification.regionMatches(true, 0, head, 0, head.length())) continue;
                 var exitCode = OperationSpec.exitCode(specification.substring(head.length()));
                 if (exitCode.isPresent())

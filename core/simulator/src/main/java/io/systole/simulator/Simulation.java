@@ -44,14 +44,7 @@ public final class Simulation {
     public static Cib after(Schedule schedule, List<String> failures) {
         var input = schedule.input();
         var document = new SimulatedCib(input.cib().root());
-        new SimulatedRun(
-                        schedule.graph(),
-                        document,
-                        schedule.explanation().observation(),
-                        input.now(),
-                        failures,
-                        input.policy())
-                .run();
+        new SimulatedRun(schedule, document, input.now(), failures).run();
         return document.read(input.cib());
     }
 
@@ -83,16 +76,9 @@ public final class Simulation {
                     schedule);
         }
         var before = Scheduler.observe(request.cib(), request.instant());
-        if (isUntouched())
-            return report(
-                    before,
-                    /* changed= */ List.of(),
-                    /* warnings= */ List.of(),
-                    request.cib(),
-                    /* schedule= */ null);
         var injection = new ModificationApplier(document, () -> before, request.present());
         request.modifications().forEach(injection::apply);
-        var input = document.read(request.cib());
+        var input = isUntouched() ? request.cib() : document.read(request.cib());
         var schedule = request.depth() == Depth.STATUS ? null : schedule(input);
         return report(before, injection.lines(), injection.warnings(), input, schedule);
     }
@@ -111,31 +97,15 @@ public final class Simulation {
             List<String> warnings,
             Cib input,
             @Nullable Schedule schedule) {
-        if (schedule == null || request.depth() != Depth.EXECUTION) {
-            return new SimulationReport(
-                    remarks(),
-                    time(),
-                    before,
-                    changed,
-                    warnings,
-                    input,
-                    Optional.ofNullable(schedule),
-                    /* execution= */ Optional.empty(),
-                    /* after= */ Optional.empty(),
-                    /* output= */ input);
+        Cib output = input;
+        Optional<RunOutcome> execution = Optional.empty();
+        Optional<Observation> after = Optional.empty();
+        if (schedule != null && request.depth() == Depth.EXECUTION) {
+            var run = new SimulatedRun(schedule, document, request.present(), request.failures());
+            execution = Optional.of(run.run());
+            output = document.read(request.cib());
+            after = Optional.of(Scheduler.observe(output, request.instant()));
         }
-        var observation = schedule.explanation().observation();
-        var execution =
-                new SimulatedRun(
-                                schedule.graph(),
-                                document,
-                                observation,
-                                request.present(),
-                                request.failures(),
-                                request.policy())
-                        .run();
-        var output = document.read(request.cib());
-        var after = Scheduler.observe(output, request.instant());
         return new SimulationReport(
                 remarks(),
                 time(),
@@ -143,9 +113,9 @@ public final class Simulation {
                 changed,
                 warnings,
                 input,
-                Optional.of(schedule),
-                Optional.of(execution),
-                Optional.of(after),
+                Optional.ofNullable(schedule),
+                execution,
+                after,
                 output);
     }
 

@@ -23,26 +23,15 @@ final class ChangeApplier {
     static Element apply(Element root, Change change) {
         return switch (change) {
             case Change.Meta(var resource, var name, var value) ->
-                    within(
-                            root,
-                            "resources",
-                            it -> it.id().equals(resource),
-                            it -> withPair(it, "meta_attributes", name, value));
+                    resource(root, resource, it -> withPair(it, "meta_attributes", name, value));
             case Change.Parameter(var resource, var name, var value) ->
-                    within(
-                            root,
-                            "resources",
-                            it -> it.id().equals(resource),
-                            it -> withPair(it, "instance_attributes", name, value));
+                    resource(
+                            root, resource, it -> withPair(it, "instance_attributes", name, value));
             case Change.OperationEdit(var resource, var task, var id, var name, var value) -> {
                 var newOp = Element.of("op", "id", id, "name", task.toString(), "interval", "0");
                 UnaryOperator<Element> set =
                         all -> TreeEdit.childWithId(all, newOp, op -> op.with(name, value));
-                yield within(
-                        root,
-                        "resources",
-                        it -> it.id().equals(resource),
-                        it -> it.changingChild("operations", set));
+                yield resource(root, resource, it -> it.changingChild("operations", set));
             }
             case Change.WithoutOption(var name) ->
                     within(
@@ -66,23 +55,11 @@ final class ChangeApplier {
                             "constraints",
                             all -> TreeEdit.without(all, it -> it.id().equals(id)));
             case Change.FiniteScore(var id, var score) ->
-                    within(
-                            root,
-                            "constraints",
-                            it -> it.id().equals(id),
-                            it -> it.with("score", score.toString()));
+                    constraint(root, id, it -> it.with("score", score.toString()));
             case Change.OptionalOrder(var id) ->
-                    within(
-                            root,
-                            "constraints",
-                            it -> it.id().equals(id),
-                            it -> it.with("kind", "Optional"));
+                    constraint(root, id, it -> it.with("kind", "Optional"));
             case Change.ConstraintEdit(var id, var attributes) ->
-                    within(
-                            root,
-                            "constraints",
-                            it -> it.id().equals(id),
-                            it -> with(it, attributes));
+                    constraint(root, id, it -> with(it, attributes));
             case Change.NewConstraint(var element) ->
                     section(root, "constraints", all -> all.adding(element));
             // The real capacities are unknown, so the simulation assumes that they are enough.
@@ -113,20 +90,13 @@ final class ChangeApplier {
                             "nodes",
                             isNode(node),
                             it -> withPair(it, "utilization", name, Long.toString(amount)));
-            case Change.FenceDevice() ->
-                    section(
-                            root,
-                            "resources",
-                            it ->
-                                    it.adding(
-                                            Element.of(
-                                                    "primitive",
-                                                    "id",
-                                                    Change.FenceDevice.ID,
-                                                    "class",
-                                                    "stonith",
-                                                    "type",
-                                                    "fence_ipmilan")));
+            case Change.FenceDevice() -> {
+                Element device =
+                        Element.of("primitive", "id", Change.FenceDevice.ID)
+                                .with("class", "stonith")
+                                .with("type", "fence_ipmilan");
+                yield section(root, "resources", it -> it.adding(device));
+            }
             // These are no edits of the tree. `RemedySimulator` applies them.
             case Change.Events _, Change.Later _, Change.Continuity _ -> root;
         };
@@ -186,36 +156,27 @@ final class ChangeApplier {
     /// Simulates a clean-up of the resource below this element: removes its failures. A history that ends in a failed
     /// migration is replaced by a probe that has found the resource running.
     private static Element cleaned(Element element, String resource) {
-        if (element.is("lrm_resource")
-                && isOf(element.id(), resource)
-                && hasFailedMigration(element))
-            return element.withChildren(
-                    List.of(
-                            Element.of(
-                                            "lrm_rsc_op",
-                                            "id",
-                                            element.id() + "_last_0",
-                                            "operation",
-                                            "monitor",
-                                            "interval",
-                                            "0")
-                                    .with("call-id", "1")
-                                    .with("rc-code", "0")
-                                    .with("op-status", "0")
-                                    .with(
-                                            "transition-key",
-                                            new TransitionKey(1, 1, ExitCode.OK, "trial")
-                                                    .toString())));
-        if (element.is("lrm_resource"))
-            return isOf(element.id(), resource)
-                    ? TreeEdit.without(
-                            element, it -> new HistoryEntry(it.attributes()).isLastFailure())
-                    : element;
+        if (element.is("lrm_resource")) {
+            if (!isOf(element.id(), resource)) return element;
+            if (hasFailedMigration(element)) return element.withChildren(List.of(probe(element)));
+            return TreeEdit.without(
+                    element, it -> new HistoryEntry(it.attributes()).isLastFailure());
+        }
         return element.withChildren(
                 element.children().stream()
                         .filter(it -> !isDeletedByCleanUp(it, resource))
                         .map(it -> cleaned(it, resource))
                         .toList());
+    }
+
+    private static Element probe(Element history) {
+        return Element.of("lrm_rsc_op", "id", history.id() + "_last_0")
+                .with("operation", "monitor")
+                .with("interval", "0")
+                .with("call-id", "1")
+                .with("rc-code", "0")
+                .with("op-status", "0")
+                .with("transition-key", new TransitionKey(1, 1, ExitCode.OK, "trial").toString());
     }
 
     /// Whether a clean-up of the resource deletes this history or failure attribute.
@@ -295,5 +256,13 @@ final class ChangeApplier {
     private static Element within(
             Element root, String section, Predicate<Element> which, UnaryOperator<Element> change) {
         return section(root, section, it -> TreeEdit.each(it, which, change));
+    }
+
+    private static Element resource(Element root, String id, UnaryOperator<Element> change) {
+        return within(root, "resources", it -> it.id().equals(id), change);
+    }
+
+    private static Element constraint(Element root, String id, UnaryOperator<Element> change) {
+        return within(root, "constraints", it -> it.id().equals(id), change);
     }
 }

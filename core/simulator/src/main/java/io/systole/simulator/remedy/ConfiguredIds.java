@@ -33,7 +33,7 @@ final class ConfiguredIds {
     }
 
     private Stream<Element> section(String name) {
-        return cib.root().child("configuration").flatMap(it -> it.child(name)).stream()
+        return cib.root().grandchild("configuration", name).stream()
                 .flatMap(it -> it.children().stream());
     }
 

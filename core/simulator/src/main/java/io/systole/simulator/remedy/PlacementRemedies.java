@@ -66,22 +66,18 @@ final class PlacementRemedies {
     /// The condition names the failure on this target or, if no migration has succeeded since, a failure on another target.
     private Stream<Remedy> withCaveatAfterFailure(
             String resource, NodeName node, Stream<Remedy> moves) {
-        return plan.observation().primitives().stream()
-                .filter(it -> it.id().equals(resource))
-                .flatMap(it -> it.failedMigrations().stream())
-                .filter(it -> it.to().equals(node) || !it.hasMigratedSince())
-                .max(Comparator.comparing(it -> it.to().equals(node)))
-                .map(it ->
-                        provided(
-                                "if the cause of its failed migration to %s no longer applies (%s)"
-                                        .formatted(
-                                                it.to(),
-                                                it.error()
-                                                        .orElse(
-                                                                "see `systole history %s`"
-                                                                        .formatted(resource))),
-                                moves))
-                .orElse(moves);
+        var failed =
+                plan.observation().primitives().stream()
+                        .filter(it -> it.id().equals(resource))
+                        .flatMap(it -> it.failedMigrations().stream())
+                        .filter(it -> it.to().equals(node) || !it.hasMigratedSince())
+                        .max(Comparator.comparing(it -> it.to().equals(node)));
+        if (failed.isEmpty()) return moves;
+        String error = failed.get().error().orElse("see `systole history %s`".formatted(resource));
+        return provided(
+                "if the cause of its failed migration to %s no longer applies (%s)"
+                        .formatted(failed.get().to(), error),
+                moves);
     }
 
     /// Proposes to wait for the next migration attempt, or a move that is not live if the attempts are used up.

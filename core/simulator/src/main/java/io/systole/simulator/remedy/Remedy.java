@@ -108,31 +108,20 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
         Remedy first = step.getFirst();
         var changes = step.stream().map(Remedy::change).toList();
         return switch (first.change) {
-            case Change.Meta meta ->
-                    "set %s=%s on %s"
-                            .formatted(
-                                    meta.name(),
-                                    meta.value(),
-                                    NameList.and(
-                                            changes.stream()
-                                                    .map(it -> ((Change.Meta) it).resource())
-                                                    .toList()));
-            case Change.CleanUp own ->
-                    first.cleanUpOf(
-                            own,
-                            NameList.and(
-                                    step.stream()
-                                            .flatMap(it -> it.activated().stream())
-                                            .distinct()
-                                            .toList()));
-            case Change.OptionalOrder _ when step.size() > 1 ->
-                    "make the orderings %s optional"
-                            .formatted(
-                                    NameList.and(
-                                            changes.stream()
-                                                    .flatMap(it -> it.constraint().stream())
-                                                    .map("'%s'"::formatted)
-                                                    .toList()));
+            case Change.Meta meta -> {
+                var resources = changes.stream().map(it -> ((Change.Meta) it).resource()).toList();
+                yield "set %s=%s on %s"
+                        .formatted(meta.name(), meta.value(), NameList.and(resources));
+            }
+            case Change.CleanUp own -> {
+                var activated = step.stream().flatMap(it -> it.activated().stream()).distinct();
+                yield first.cleanUpOf(own, NameList.and(activated.toList()));
+            }
+            case Change.OptionalOrder _ when step.size() > 1 -> {
+                var ids = changes.stream().flatMap(it -> it.constraint().stream());
+                yield "make the orderings %s optional"
+                        .formatted(NameList.and(ids.map("'%s'"::formatted).toList()));
+            }
             default -> NameList.and(step.stream().map(Remedy::action).distinct().toList());
         };
     }

@@ -63,28 +63,20 @@ public final class RemedyFactory {
                     case "is-managed=true" -> "systole maintenance off {0}";
                     default -> "";
                 };
-        return configured.resources().find(resource).stream()
-                .flatMap(it -> {
-                    Commands usual = Commands.metaAttribute(it.id(), name, value);
-                    Commands special =
-                            new Commands(
-                                            configured.isOperable(it.id()) ? systoleCommand : "",
-                                            it instanceof BundleDefinition
-                                                    ? "pcs resource bundle update {0} meta {1}={2}"
-                                                    : "",
-                                            "",
-                                            "")
-                                    .with(it.id(), name, value);
-                    return of(
-                            "set %s=%s on %s".formatted(name, value, it.id()),
-                            harm,
-                            new Commands(
-                                    special.systole(),
-                                    it instanceof BundleDefinition ? special.pcs() : usual.pcs(),
-                                    usual.crmsh(),
-                                    usual.pacemaker()),
-                            new Change.Meta(it.id(), name, value));
-                });
+        var definition = configured.resources().find(resource).orElse(null);
+        if (definition == null) return Stream.empty();
+        String id = definition.id();
+        String systole = configured.isOperable(id) ? systoleCommand : "";
+        Commands usual = Commands.metaAttribute(id, name, value);
+        Commands special =
+                new Commands(systole, "pcs resource bundle update {0} meta {1}={2}", "", "")
+                        .with(id, name, value);
+        String pcs = definition instanceof BundleDefinition ? special.pcs() : usual.pcs();
+        return of(
+                "set %s=%s on %s".formatted(name, value, id),
+                harm,
+                new Commands(special.systole(), pcs, usual.crmsh(), usual.pacemaker()),
+                new Change.Meta(id, name, value));
     }
 
     public Stream<Remedy> fenceParameter(String device, String name, String value) {
@@ -181,33 +173,30 @@ public final class RemedyFactory {
     // ---- Constraints.
 
     Stream<Remedy> delete(String id, Harm harm) {
-        return configured.constraint(id).stream()
-                .flatMap(it ->
-                        of(
-                                "delete the constraint '" + id + "'",
-                                harm,
-                                new Commands(
-                                                "",
-                                                "pcs constraint delete {0}",
-                                                "crm configure delete {0}",
-                                                "cibadmin --delete --xml-text {1}")
-                                        .with(id, xml(it, "")),
-                                new Change.WithoutConstraint(id)));
+        Element constraint = configured.constraint(id).orElse(null);
+        if (constraint == null) return Stream.empty();
+        return of(
+                "delete the constraint '" + id + "'",
+                harm,
+                new Commands(
+                                "",
+                                "pcs constraint delete {0}",
+                                "crm configure delete {0}",
+                                "cibadmin --delete --xml-text {1}")
+                        .with(id, xml(constraint, "")),
+                new Change.WithoutConstraint(id));
     }
 
     /// Makes an ordering optional, unless it has a score: an ordering with a score can't have a kind as well.
     Stream<Remedy> optional(String id, Harm harm) {
-        return configured
-                .constraint(id)
-                .filter(it -> it.is("rsc_order") && it.attribute("score").isEmpty())
-                .stream()
-                .flatMap(it ->
-                        of(
-                                "make the ordering '" + id + "' optional",
-                                harm,
-                                new Commands("", "", "", "cibadmin --modify --xml-text {0}")
-                                        .with(xml(it, " kind=\"Optional\"")),
-                                new Change.OptionalOrder(id)));
+        Element order = configured.constraint(id).filter(it -> it.is("rsc_order")).orElse(null);
+        if (order == null || order.attribute("score").isPresent()) return Stream.empty();
+        return of(
+                "make the ordering '" + id + "' optional",
+                harm,
+                Commands.of("cibadmin --modify --xml-text {0}")
+                        .with(xml(order, " kind=\"Optional\"")),
+                new Change.OptionalOrder(id));
     }
 
     public Stream<Remedy> withPromotedRole(String id) {
@@ -224,14 +213,13 @@ public final class RemedyFactory {
 
     private Stream<Remedy> edit(String id, String summary, Map<String, String> attributes) {
         var sorted = new TreeMap<>(attributes);
-        return configured.constraint(id).stream()
-                .flatMap(it ->
-                        of(
-                                "add %s to the constraint '%s'".formatted(summary, id),
-                                Harm.SETTING,
-                                Commands.of("cibadmin --modify --xml-text {0}")
-                                        .with(xml(it, text(sorted))),
-                                new Change.ConstraintEdit(id, sorted)));
+        Element constraint = configured.constraint(id).orElse(null);
+        if (constraint == null) return Stream.empty();
+        return of(
+                "add %s to the constraint '%s'".formatted(summary, id),
+                Harm.SETTING,
+                Commands.of("cibadmin --modify --xml-text {0}").with(xml(constraint, text(sorted))),
+                new Change.ConstraintEdit(id, sorted));
     }
 
     public Stream<Remedy> orderAfterPromotion(String resource, String clone) {
@@ -274,21 +262,15 @@ public final class RemedyFactory {
     /// Gives a constraint a finite score, if its own score is infinite.
     Stream<Remedy> finite(String id, int points) {
         Score score = Score.of(points);
-        return configured
-                .constraint(id)
-                .filter(it ->
-                        it.attribute("score")
-                                .flatMap(Score::parse)
-                                .filter(Score::isMandatory)
-                                .isPresent())
-                .stream()
-                .flatMap(it ->
-                        of(
-                                "give the constraint '%s' the finite score %s".formatted(id, score),
-                                Harm.RELAXATION,
-                                Commands.of("cibadmin --modify --xml-text {0}")
-                                        .with(xml(it, " score=\"%s\"".formatted(score))),
-                                new Change.FiniteScore(id, score)));
+        var constraint = configured.constraint(id);
+        var own = constraint.flatMap(it -> it.attribute("score")).flatMap(Score::parse);
+        if (own.filter(Score::isMandatory).isEmpty()) return Stream.empty();
+        return of(
+                "give the constraint '%s' the finite score %s".formatted(id, score),
+                Harm.RELAXATION,
+                Commands.of("cibadmin --modify --xml-text {0}")
+                        .with(xml(constraint.orElseThrow(), " score=\"%s\"".formatted(score))),
+                new Change.FiniteScore(id, score));
     }
 
     private static String xml(Element constraint, String more) {
@@ -341,74 +323,67 @@ public final class RemedyFactory {
 
     public Stream<Remedy> move(String resource, NodeName node, boolean isLive) {
         String verb = isLive ? "migrate" : "relocate";
-        return movable(resource, node)
-                .flatMap(id ->
-                        of(
-                                "%s %s to %s".formatted(verb, id, node),
-                                Harm.NONE,
-                                new Commands("systole {0} {1} {2}", "", "", "")
-                                        .with(verb, id, node),
-                                new Change.Move(id, node, isLive)));
+        String id = movable(resource, node).orElse(null);
+        if (id == null) return Stream.empty();
+        return of(
+                "%s %s to %s".formatted(verb, id, node),
+                Harm.NONE,
+                new Commands("systole {0} {1} {2}", "", "", "").with(verb, id, node),
+                new Change.Move(id, node, isLive));
     }
 
     Stream<Remedy> pin(String resource, NodeName node) {
-        return movable(resource, node)
-                .flatMap(id ->
-                        of(
-                                "pin %s to %s".formatted(id, node),
-                                Harm.CONCESSION,
-                                new Commands("systole pin {0} {1}", "", "", "").with(id, node),
-                                new Change.Location(
-                                        RequestedLocation.PREFER + id,
-                                        id,
-                                        node,
-                                        Score.INFINITY,
-                                        Role.STARTED)));
+        String id = movable(resource, node).orElse(null);
+        if (id == null) return Stream.empty();
+        return of(
+                "pin %s to %s".formatted(id, node),
+                Harm.CONCESSION,
+                new Commands("systole pin {0} {1}", "", "", "").with(id, node),
+                new Change.Location(
+                        RequestedLocation.PREFER + id, id, node, Score.INFINITY, Role.STARTED));
     }
 
-    private Stream<String> movable(String resource, NodeName node) {
+    private Optional<String> movable(String resource, NodeName node) {
         return configured
                 .resources()
                 .movableId(resource)
-                .filter(_ -> configured.hosts().contains(node))
-                .stream();
+                .filter(_ -> configured.hosts().contains(node));
     }
 
     /// Adds a location for the outermost resource, because pcs accepts locations only for a whole clone, not for what is
     /// cloned. There is no remedy if a constraint with the same id exists already.
     Stream<Remedy> location(String resource, NodeName node, Score score, Role role) {
-        return configured.resources().top(resource).map(ResourceDefinition::id).stream()
-                .flatMap(top -> {
-                    boolean promotes = role == Role.PROMOTED;
-                    String id = TreeEdit.id(top + (promotes ? "-promoted-on-" : "-on-") + node);
-                    if (configured.constraint(id).isPresent()) return Stream.empty();
-                    String xml =
-                            "<rsc_location id=\"%s\" rsc=\"%s\" node=\"%s\" score=\"%s\" role=\"%s\"/>"
-                                    .formatted(
-                                            id,
-                                            XmlText.escaped(top),
-                                            XmlText.escaped(node.value()),
-                                            score,
-                                            role);
-                    var commands =
-                            new Commands(
-                                    "",
-                                    promotes
-                                            ? "pcs constraint location {1} rule role=Promoted score={3} #uname eq {2}"
-                                            : "pcs constraint location add {0} {1} {2} {3}",
-                                    promotes
-                                            ? "crm configure location {0} {1} role=Promoted {3}: {2}"
-                                            : "crm configure location {0} {1} {3}: {2}",
-                                    "cibadmin --create --scope constraints --xml-text {4}");
-                    return of(
-                            promotes
-                                    ? "give %s %s more points for the promotion of %s"
-                                            .formatted(node, score, top)
-                                    : "allow %s on %s".formatted(top, node),
-                            Harm.SETTING,
-                            commands.with(id, top, node, score, xml),
-                            new Change.Location(id, top, node, score, role));
-                });
+        String top = configured.resources().top(resource).map(ResourceDefinition::id).orElse(null);
+        if (top == null) return Stream.empty();
+        boolean promotes = role == Role.PROMOTED;
+        String id = TreeEdit.id(top + (promotes ? "-promoted-on-" : "-on-") + node);
+        if (configured.constraint(id).isPresent()) return Stream.empty();
+        String xml =
+                "<rsc_location id=\"%s\" rsc=\"%s\" node=\"%s\" score=\"%s\" role=\"%s\"/>"
+                        .formatted(
+                                id,
+                                XmlText.escaped(top),
+                                XmlText.escaped(node.value()),
+                                score,
+                                role);
+        var commands =
+                new Commands(
+                        "",
+                        promotes
+                                ? "pcs constraint location {1} rule role=Promoted score={3} #uname eq {2}"
+                                : "pcs constraint location add {0} {1} {2} {3}",
+                        promotes
+                                ? "crm configure location {0} {1} role=Promoted {3}: {2}"
+                                : "crm configure location {0} {1} {3}: {2}",
+                        "cibadmin --create --scope constraints --xml-text {4}");
+        return of(
+                promotes
+                        ? "give %s %s more points for the promotion of %s"
+                                .formatted(node, score, top)
+                        : "allow %s on %s".formatted(top, node),
+                Harm.SETTING,
+                commands.with(id, top, node, score, xml),
+                new Change.Location(id, top, node, score, role));
     }
 
     // ---- Failures, tickets and nodes.
@@ -465,12 +440,8 @@ public final class RemedyFactory {
         String names = hosts.stream().map(NodeName::value).collect(joining(" "));
         var commands = new Commands("systole undrain " + names, "", "", "");
         return hosts.stream()
-                .flatMap(it ->
-                        of(
-                                "end the drain",
-                                Harm.NONE,
-                                commands,
-                                new Change.Attribute(it, "standby", "off")));
+                .map(it -> new Change.Attribute(it, "standby", "off"))
+                .flatMap(change -> of("end the drain", Harm.NONE, commands, change));
     }
 
     /// Grants a ticket or, if it is in standby, activates it.

@@ -1,6 +1,7 @@
 package io.systole.simulator.remedy;
 
 import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.document.Element;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -139,14 +140,12 @@ final class RemedyFinder {
                     Stream.concat(
                             placement.moveAway(it.partner(), it.node()),
                             allowSharedHost(it.bond()));
-            case Reason.AllInstancesPlaced(var name, var most) ->
-                    configured.resources().top(name).stream()
-                            .flatMap(top ->
-                                    remedies.meta(
-                                            top.id(),
-                                            "clone-max",
-                                            Integer.toString(most + 1),
-                                            Harm.CONCESSION));
+            case Reason.AllInstancesPlaced(var name, var most) -> {
+                String more = Integer.toString(most + 1);
+                yield configured.resources().top(name).stream()
+                        .flatMap(
+                                top -> remedies.meta(top.id(), "clone-max", more, Harm.CONCESSION));
+            }
             case Reason.Follows it -> ofOrder(it);
             case Reason.WaitsInVain it ->
                     it.bond().stream()
@@ -171,10 +170,8 @@ final class RemedyFinder {
                     when(
                             other.healthy()
                                     && other.disturbed()
-                                    && Cause.reasons(cause.because()).stream()
-                                            .noneMatch(it ->
-                                                    it instanceof Reason.Starting
-                                                            || it.isInDoubt()),
+                                    && !cause.isDueTo(
+                                            it -> it instanceof Reason.Starting || it.isInDoubt()),
                             remedies.meta(other.name(), "on-drain", "relocate"));
             case Reason.PromotedOnce it ->
                     provided(
@@ -217,10 +214,9 @@ final class RemedyFinder {
             // If the defaults disable all resources, only this one needs to be enabled.
             case Reason.Disabled(var name, _) ->
                     when(
-                            Cause.reasons(cause.because()).stream()
-                                    .anyMatch(it ->
-                                            it instanceof Reason.Setting setting
-                                                    && setting.resource().isEmpty()),
+                            cause.isDueTo(it ->
+                                    it instanceof Reason.Setting setting
+                                            && setting.resource().isEmpty()),
                             remedies.meta(name, "target-role", "Started", Harm.NONE));
             case Reason.Tied it -> placement.prefer(it.resource(), it.node(), it.score());
             case Reason.Stays it -> weakenPreferences(it.contributions(), cause);
@@ -252,17 +248,14 @@ final class RemedyFinder {
                     when(
                             it.request().kind() != RequestedLocation.Kind.MOVE,
                             remedies.unpin(it.resource(), it.request()));
-            case Reason.Rule it ->
-                    Stream.concat(
-                            RemedyFactory.waitUntil(it.until()),
-                            when(
-                                    it.applies(),
-                                    cause.because().stream()
-                                            .flatMap(tested ->
-                                                    repairBehind(
-                                                            tested,
-                                                            ", so that the rule of '%s' no longer applies"
-                                                                    .formatted(it.constraint())))));
+            case Reason.Rule it -> {
+                String purpose =
+                        ", so that the rule of '%s' no longer applies".formatted(it.constraint());
+                var repairs =
+                        cause.because().stream().flatMap(tested -> repairBehind(tested, purpose));
+                yield Stream.concat(
+                        RemedyFactory.waitUntil(it.until()), when(it.applies(), repairs));
+            }
             case Reason.Attribute _ -> repairBehind(cause, /* purpose= */ "");
             // These reasons have no remedy of their own.
             case Reason.NoNodeForIt _,
@@ -424,10 +417,9 @@ final class RemedyFinder {
                     case "promoted-max", "clone-max" -> Stream.of("1");
                     default -> Stream.empty();
                 };
-        return value.flatMap(it ->
-                setting.resource()
-                        .map(owner -> remedies.meta(owner, name, it, harmOf(setting, owner)))
-                        .orElseGet(() -> RemedyFactory.resourceDefault(name, it)));
+        String owner = setting.resource().orElse(null);
+        if (owner == null) return value.flatMap(it -> RemedyFactory.resourceDefault(name, it));
+        return value.flatMap(it -> remedies.meta(owner, name, it, harmOf(setting, owner)));
     }
 
     /// Rates the change of a setting. Enabling another resource is a concession, because somebody has disabled it on purpose.
@@ -498,39 +490,30 @@ final class RemedyFinder {
         if (follows.tie() != Reason.Tie.AFTER) return Stream.empty();
 
         String forAWhile = other.healthy() ? " for a while" : "";
-        return follows.bond().flatMap(it -> configured.constraint(it.id())).stream()
-                .flatMap(order -> {
-                    String then =
-                            order.attribute("then")
-                                    .filter(it -> configured.resources().find(it).isPresent())
-                                    .orElse(follows.resource());
-                    String condition =
-                            "if %s can run without %s%s"
-                                    .formatted(
-                                            then,
-                                            order.attribute("first", other.name()),
-                                            forAWhile);
-                    List<String> waiting = configured.laterInSets(order);
-                    // A chain of VMs usually only staggers their starts.
-                    boolean isChain = waiting.size() > 1 && configured.isVm(other.name());
-                    boolean isInstance = !other.resource().equals(other.name());
-                    boolean isMild = !isInstance && (other.healthy() || isChain);
-                    return Stream.concat(
-                            provided(
-                                    condition,
-                                    when(
-                                            policy == Policy.CONTINUITY && other.healthy(),
-                                            remedies.meta(then, "on-move", "keep"))),
-                            provided(
-                                    waiting.size() < 2
-                                            ? condition
-                                            : "if %s can each run without those before it%s"
-                                                    .formatted(
-                                                            NameList.and(waiting, waiting.size()),
-                                                            forAWhile),
-                                    remedies.optional(
-                                            order.id(),
-                                            isMild ? Harm.RELAXATION : Harm.LAST_RESORT)));
-                });
+        Element order = follows.bond().flatMap(it -> configured.constraint(it.id())).orElse(null);
+        if (order == null) return Stream.empty();
+        String then =
+                order.attribute("then")
+                        .filter(it -> configured.resources().find(it).isPresent())
+                        .orElse(follows.resource());
+        String condition =
+                "if %s can run without %s%s"
+                        .formatted(then, order.attribute("first", other.name()), forAWhile);
+        List<String> waiting = configured.laterInSets(order);
+        // A chain of VMs usually only staggers their starts.
+        boolean isChain = waiting.size() > 1 && configured.isVm(other.name());
+        boolean isInstance = !other.resource().equals(other.name());
+        boolean isMild = !isInstance && (other.healthy() || isChain);
+        var keep =
+                when(
+                        policy == Policy.CONTINUITY && other.healthy(),
+                        remedies.meta(then, "on-move", "keep"));
+        var optional = remedies.optional(order.id(), isMild ? Harm.RELAXATION : Harm.LAST_RESORT);
+        String forAll =
+                waiting.size() < 2
+                        ? condition
+                        : "if %s can each run without those before it%s"
+                                .formatted(NameList.and(waiting, waiting.size()), forAWhile);
+        return Stream.concat(provided(condition, keep), provided(forAll, optional));
     }
 }

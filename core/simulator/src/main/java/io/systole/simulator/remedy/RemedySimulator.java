@@ -119,14 +119,14 @@ final class RemedySimulator {
                 outcomes.stream().map(RemedySimulator::comparableParts).collect(Collectors.toSet());
         var startedOriginally = originalNames(it -> it.before().isEmpty() && it.healthy());
         Attempt attempt = of(remedies);
+        var resources = attempt.schedule().input().cib().resources();
         return Stream.concat(
                         attempt.earlier().stream(),
                         attempt.schedule().explanation().outcomes().stream())
                 .filter(it ->
                         it.change().isPresent()
                                 || (!it.healthy() && startedOriginally.contains(it.name())))
-                .filter(it ->
-                        !attempt.schedule().input().cib().resources().isFenceDevice(it.name()))
+                .filter(it -> !resources.isFenceDevice(it.name()))
                 .filter(it ->
                         !withoutRemedies.contains(comparableParts(it))
                                 && !endsWithDrain(it, attempt))
@@ -193,9 +193,8 @@ final class RemedySimulator {
             return new Attempt(schedule, /* lasts= */ false, /* earlier= */ List.of());
         List<Change> removals =
                 moves.stream()
-                        .<Change>map(it ->
-                                new Change.WithoutConstraint(
-                                        RequestedLocation.PREFER + it.resource()))
+                        .map(it -> RequestedLocation.PREFER + it.resource())
+                        .<Change>map(Change.WithoutConstraint::new)
                         .toList();
         Schedule next = plan(changed(schedule.input().with(Simulation.after(schedule)), removals));
         boolean lasts = moves.stream().allMatch(move -> arrives(move, next));
