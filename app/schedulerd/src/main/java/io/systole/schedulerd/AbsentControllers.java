@@ -46,8 +46,7 @@ final class AbsentControllers {
     }
 
     static List<String> hostsIn(Element document) {
-        return document.children("status")
-                .flatMap(it -> it.children("node_state"))
+        return document.grandchildren("status", "node_state")
                 .map(it -> it.attribute("uname", ""))
                 .toList();
     }

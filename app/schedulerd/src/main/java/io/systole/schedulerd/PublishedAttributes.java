@@ -73,19 +73,16 @@ record PublishedAttributes(NodeAttributes attributes) {
     private static Map<Place, String> published(Element document) {
         var published = new TreeMap<Place, String>();
         PresentNames present = PresentNames.in(document);
-        document.child("status").stream()
-                .flatMap(status -> status.children("node_state"))
-                .forEach(state ->
-                        state.children("transient_attributes")
-                                .flatMap(Element::selfAndDescendants)
-                                .filter(pair -> pair.is("nvpair"))
-                                .filter(pair -> isOurs(pair.attribute("name", ""), present))
-                                .forEach(pair ->
-                                        published.put(
-                                                new Place(
-                                                        state.attribute("uname", ""),
-                                                        pair.attribute("name", "")),
-                                                pair.attribute("value", ""))));
+        for (Element state : document.child("status").map(Element::children).orElse(List.of())) {
+            if (!state.is("node_state")) continue;
+            String host = state.attribute("uname", "");
+            var all = state.children("transient_attributes").flatMap(Element::selfAndDescendants);
+            for (Element pair : all.toList()) {
+                String name = pair.attribute("name", "");
+                if (pair.is("nvpair") && isOurs(name, present))
+                    published.put(new Place(host, name), pair.attribute("value", ""));
+            }
+        }
         return published;
     }
 }

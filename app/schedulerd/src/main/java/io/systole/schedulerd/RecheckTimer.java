@@ -46,14 +46,9 @@ final class RecheckTimer {
                         .flatMap(Interval::parse)
                         .filter(interval -> !interval.isRecurring())
                         .isPresent();
-        if (isOff)
-            waiting =
-                    CibValues.dc(document)
-                            .map(dc ->
-                                    Thread.ofPlatform()
-                                            .daemon()
-                                            .name("recheck")
-                                            .start(() -> remind(dc.value(), when)));
+        if (!isOff) return;
+        var thread = Thread.ofPlatform().daemon().name("recheck");
+        waiting = CibValues.dc(document).map(dc -> thread.start(() -> remind(dc.value(), when)));
     }
 
     void cancel() {

@@ -40,13 +40,8 @@ public record Timetable(List<TimedStep> steps, Duration takes) {
         var underWay = new PriorityQueue<>(Comparator.comparing(TimedStep::ends));
         var steps = new ArrayList<TimedStep>();
         var jobs = new HashMap<String, Integer>();
-        Predicate<Step> admits =
-                it ->
-                        limit.admits(it)
-                                && host(it).filter(host ->
-                                                jobs.getOrDefault(host, 0)
-                                                        >= jobLimit.applyAsInt(host))
-                                        .isEmpty();
+        Predicate<String> isBusy = host -> jobs.getOrDefault(host, 0) >= jobLimit.applyAsInt(host);
+        Predicate<Step> admits = it -> limit.admits(it) && host(it).filter(isBusy).isEmpty();
         Duration now = Duration.ZERO;
         while (true) {
             for (var next = run.next(admits); next.isPresent(); next = run.next(admits)) {

@@ -57,18 +57,13 @@ final class GraphContent {
     }
 
     private void nameSteps(Element synapse) {
-        synapse.children("action_set")
-                .flatMap(set -> set.children().stream())
-                .forEach(step ->
-                        names.put(
-                                step.id(),
-                                String.join(
-                                        "|",
-                                        step.name(),
-                                        step.attribute("operation_key")
-                                                .orElseGet(() -> step.attribute("operation", "")),
-                                        step.attribute("on_node", ""),
-                                        step.attribute("internal_operation_key", ""))));
+        for (Element set : synapse.children("action_set").toList())
+            for (Element step : set.children()) {
+                String key = step.attribute("operation_key", step.attribute("operation", ""));
+                String node = step.attribute("on_node", "");
+                String internalKey = step.attribute("internal_operation_key", "");
+                names.put(step.id(), String.join("|", step.name(), key, node, internalKey));
+            }
     }
 
     private String describe(Element synapse) {

@@ -51,8 +51,7 @@ record DevCib(Dev options) {
         List<String> ids =
                 document.cib()
                         .root()
-                        .children("configuration")
-                        .flatMap(it -> it.children("resources"))
+                        .grandchildren("configuration", "resources")
                         .flatMap(Element::selfAndDescendants)
                         .filter(it ->
                                 List.of("primitive", "group", "clone", "master", "bundle")
@@ -68,16 +67,14 @@ record DevCib(Dev options) {
 
     private Example example() {
         String name = options.example.given().orElse("founding");
-        return Example.named(name)
-                .orElseThrow(() ->
-                        new Failure(
-                                Failure.USAGE,
-                                "there is no example '%s'\n%s"
-                                        .formatted(
-                                                name,
-                                                advice(
-                                                        new SpellingSuggestion(Example.words())
-                                                                .advice(name)))));
+        var example = Example.named(name);
+        if (example.isPresent()) return example.get();
+        throw new Failure(
+                Failure.USAGE,
+                "there is no example '%s'\n%s"
+                        .formatted(
+                                name,
+                                advice(new SpellingSuggestion(Example.words()).advice(name))));
     }
 
     private static String advice(String guess) {

@@ -68,14 +68,11 @@ public final class CibFiles {
                 title
                         + ": there is no cib.xml and no pe-input file in this directory or archive."
                         + " Make one on a host of the cluster: cibadmin --query > cib.xml";
-        var text =
-                newest.text()
-                        .orElseThrow(() ->
-                                new Failure(
-                                        Failure.NO_INPUT,
-                                        problems.isEmpty()
-                                                ? noCibMessage
-                                                : String.join("\n", problems)));
+        var text = newest.text().orElse(null);
+        if (text == null)
+            throw new Failure(
+                    Failure.NO_INPUT,
+                    problems.isEmpty() ? noCibMessage : String.join("\n", problems));
         problems.forEach(notes::println);
         if (!text.name().equals(title))
             notes.println(

@@ -55,16 +55,15 @@ public final class WrongInputDetector {
         // A text that contains the start of a CIB is not a tool's output, whatever else it quotes.
         if (PastedCib.hasStart(file.bytes())) return Optional.empty();
         String head = text.substring(0, Math.min(HEAD, text.length()));
-        return SIGNS.stream()
-                .filter(sign -> sign.isIn(head))
-                .findFirst()
-                .flatMap(sign ->
-                        problem(
-                                file,
-                                "this is the output of " + sign.tool() + ", not a CIB",
-                                "Make the right file on a host of the cluster: "
-                                        + sign.command()
-                                        + " > cib.xml"));
+        for (var sign : SIGNS)
+            if (sign.isIn(head))
+                return problem(
+                        file,
+                        "this is the output of " + sign.tool() + ", not a CIB",
+                        "Make the right file on a host of the cluster: "
+                                + sign.command()
+                                + " > cib.xml");
+        return Optional.empty();
     }
 
     private static Optional<Problem> problem(SearchResult.Text file, String what, String advice) {

@@ -138,11 +138,11 @@ record ReviewHtml(ReviewSentences words) {
                         .collect(joining("\n"));
         return Pattern.compile("url\\(\\.\\./(fonts/[^)]+)\\)")
                 .matcher(sheets)
-                .replaceAll(font ->
-                        "url(data:font/woff2;base64,"
-                                + Base64.getEncoder()
-                                        .encodeToString(readResource("/web/" + font.group(1)))
-                                + ")");
+                .replaceAll(font -> embeddedFont(readResource("/web/" + font.group(1))));
+    }
+
+    private static String embeddedFont(byte[] font) {
+        return "url(data:font/woff2;base64," + Base64.getEncoder().encodeToString(font) + ")";
     }
 
     private static byte[] readResource(String name) {

@@ -142,12 +142,10 @@ record Timeline(ReviewSentences words, Review review) {
 
         var resourcesByHost = new TreeMap<String, List<String>>(NaturalOrder.INSTANCE);
         for (PastInterruption it : all)
-            Stream.of(it.host(), hostAfter(it))
-                    .distinct()
-                    .forEach(host ->
-                            resourcesByHost
-                                    .computeIfAbsent(host.value(), _ -> new ArrayList<>())
-                                    .add(it.resource()));
+            for (var host : Stream.of(it.host(), hostAfter(it)).distinct().toList())
+                resourcesByHost
+                        .computeIfAbsent(host.value(), _ -> new ArrayList<>())
+                        .add(it.resource());
         var parts = new ArrayList<Markup>();
         var rowByHostAndResource = new HashMap<List<String>, Integer>();
         int bottom = TOP;

@@ -3,6 +3,7 @@ package io.systole.cli.simulate;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.simulator.SimulationReport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,20 +15,15 @@ record OccupiedHost(NodeName host, List<String> resources) {
 
     /// Returns the given hosts that still have resources after the plan is executed.
     static List<OccupiedHost> among(List<String> hosts, SimulationReport report) {
-        return report.after().stream()
-                .flatMap(after ->
-                        hosts.stream()
-                                .map(NodeName::new)
-                                .map(host ->
-                                        new OccupiedHost(
-                                                host,
-                                                Stream.concat(
-                                                                after.runningOn(host).stream(),
-                                                                inDoubt(report, host))
-                                                        .distinct()
-                                                        .toList())))
-                .filter(host -> !host.resources().isEmpty())
-                .toList();
+        if (report.after().isEmpty()) return List.of();
+        var occupied = new ArrayList<OccupiedHost>();
+        for (String name : hosts) {
+            var host = new NodeName(name);
+            var running = report.after().get().runningOn(host).stream();
+            var resources = Stream.concat(running, inDoubt(report, host)).distinct().toList();
+            if (!resources.isEmpty()) occupied.add(new OccupiedHost(host, resources));
+        }
+        return occupied;
     }
 
     private static Stream<String> inDoubt(SimulationReport report, NodeName host) {

@@ -33,19 +33,11 @@ record SimulateFiles(SimulateOptions options, Consumer<String> warn) {
     }
 
     private void save(Schedule schedule) {
-        options.output
-                .graph
-                .given()
-                .ifPresent(path -> CibFiles.write(path, GraphXml.write(schedule.graph())));
-        options.output
-                .dotFile
-                .given()
-                .ifPresent(path ->
-                        CibFiles.write(
-                                path,
-                                DotText.write(
-                                        schedule.diagram(),
-                                        options.output.allActions.isGiven(),
-                                        options.output.isVerbose())));
+        var output = options.output;
+        output.graph.given().ifPresent(it -> CibFiles.write(it, GraphXml.write(schedule.graph())));
+        if (output.dotFile.given().isEmpty()) return;
+        String dot =
+                DotText.write(schedule.diagram(), output.allActions.isGiven(), output.isVerbose());
+        CibFiles.write(output.dotFile.given().orElseThrow(), dot);
     }
 }

@@ -165,16 +165,12 @@ final class SimulateOptions {
     }
 
     private static EffectiveTime time(String text, Instant present) {
-        return RuleDateParser.parse(text, present)
-                .<EffectiveTime>map(instant -> new EffectiveTime.Given(text, instant))
-                .orElseThrow(() ->
-                        new Failure(
-                                Failure.USAGE,
-                                "'"
-                                        + text
-                                        + "' is not a valid date and time. For example: '"
-                                        + present.truncatedTo(ChronoUnit.SECONDS)
-                                        + "'."));
+        var instant = RuleDateParser.parse(text, present);
+        if (instant.isPresent()) return new EffectiveTime.Given(text, instant.get());
+        throw new Failure(
+                Failure.USAGE,
+                "'%s' is not a valid date and time. For example: '%s'."
+                        .formatted(text, present.truncatedTo(ChronoUnit.SECONDS)));
     }
 
     /// Returns the modifications. `crm_simulate` ignores `-q` if nothing else is modified, so Systole does too when it prints

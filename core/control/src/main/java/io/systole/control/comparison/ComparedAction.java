@@ -39,15 +39,10 @@ public record ComparedAction(String subject, Kind kind, NodeName host, Optional<
             NodeName host,
             Function<String, Optional<String>> meta) {
         String subject = resource.map(InstanceName::base).orElse(host.value());
-        return kind(task, meta)
-                .map(kind ->
-                        new ComparedAction(
-                                subject,
-                                kind,
-                                host,
-                                kind == Kind.MIGRATE
-                                        ? meta.apply("migrate_target").map(NodeName::new)
-                                        : Optional.empty()));
+        Kind kind = kind(task, meta).orElse(null);
+        if (kind == null) return Optional.empty();
+        var target = meta.apply("migrate_target").filter(_ -> kind == Kind.MIGRATE);
+        return Optional.of(new ComparedAction(subject, kind, host, target.map(NodeName::new)));
     }
 
     private static Optional<Kind> kind(TaskName task, Function<String, Optional<String>> meta) {

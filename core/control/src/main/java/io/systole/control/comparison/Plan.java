@@ -41,8 +41,7 @@ public record Plan(List<ComparedAction> actions, Optional<Explanation> explanati
     /// @param graph a `transition_graph`, as `crm_simulate` saves it
     public static Plan ofGraph(Element graph) {
         return new Plan(
-                graph.children("synapse")
-                        .flatMap(synapse -> synapse.children("action_set"))
+                graph.grandchildren("synapse", "action_set")
                         .flatMap(steps -> steps.children().stream())
                         .filter(step -> !step.is("pseudo_event"))
                         .flatMap(step -> action(step).stream())
@@ -51,25 +50,19 @@ public record Plan(List<ComparedAction> actions, Optional<Explanation> explanati
     }
 
     private static Optional<ComparedAction> action(Step step) {
+        var resource = step.resource().map(Step.ResourceName::id);
         return step.target()
-                .flatMap(host ->
-                        ComparedAction.of(
-                                step.operation(),
-                                step.resource().map(Step.ResourceName::id),
-                                new NodeName(host.name()),
-                                step::meta));
+                .map(target -> new NodeName(target.name()))
+                .flatMap(host -> ComparedAction.of(step.operation(), resource, host, step::meta));
     }
 
     private static Optional<ComparedAction> action(Element step) {
-        return step.attribute("on_node")
-                .flatMap(host ->
-                        ComparedAction.of(
-                                TaskName.of(step.attribute("operation", "")),
-                                step.child("primitive").map(Element::id),
-                                new NodeName(host),
-                                name ->
-                                        step.child("attributes")
-                                                .flatMap(
-                                                        all -> all.attribute("CRM_meta_" + name))));
+        String host = step.attributes().get("on_node");
+        if (host == null) return Optional.empty();
+        return ComparedAction.of(
+                TaskName.of(step.attribute("operation", "")),
+                step.child("primitive").map(Element::id),
+                new NodeName(host),
+                name -> step.child("attributes").flatMap(all -> all.attribute("CRM_meta_" + name)));
     }
 }

@@ -2,7 +2,6 @@ package io.systole.control.comparison;
 
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.explain.NodeChange;
-import io.systole.scheduler.explain.Why;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,20 +28,16 @@ public record PlanComparison(List<PlanDifference> differences) {
         if (subjects.isEmpty()) return new PlanComparison(List.of());
         // Only a plan that Systole has made has an explanation.
         var explanation = after.explanation().or(before::explanation);
-        Map<String, List<Why>> whys = new TreeMap<>();
-        explanation.ifPresent(it -> subjects.forEach(name -> whys.put(name, it.why(name))));
-        return new PlanComparison(
-                subjects.stream()
-                        .map(subject ->
-                                new PlanDifference(
-                                        subject,
-                                        first.getOrDefault(subject, List.of()),
-                                        second.getOrDefault(subject, List.of()),
-                                        whys.getOrDefault(subject, List.of()),
-                                        explanation
-                                                .map(it -> fencingReasons(it, subject))
-                                                .orElse(List.of())))
-                        .toList());
+        var differences = new ArrayList<PlanDifference>();
+        for (String subject : subjects)
+            differences.add(
+                    new PlanDifference(
+                            subject,
+                            first.getOrDefault(subject, List.of()),
+                            second.getOrDefault(subject, List.of()),
+                            explanation.map(it -> it.why(subject)).orElse(List.of()),
+                            explanation.map(it -> fencingReasons(it, subject)).orElse(List.of())));
+        return new PlanComparison(List.copyOf(differences));
     }
 
     /// Returns whether the second plan stops, demotes, moves or fences a subject that the plans treat differently.

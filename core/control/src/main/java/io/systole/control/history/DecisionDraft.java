@@ -61,13 +61,10 @@ final class DecisionDraft {
     /// @param reports what `systoled` has reported about the migrations, by transition key
     PastDecision decision(Map<String, MigrationReport> reports) {
         var movements = new ArrayList<PastResourceChange>();
-        operations.forEach((resource, ofResource) ->
-                movements.addAll(
-                        PastResourceChangeFinder.of(
-                                resource,
-                                ofResource.values().stream()
-                                        .map(it -> it.with(reports))
-                                        .toList())));
+        for (var entry : operations.entrySet()) {
+            var reported = entry.getValue().values().stream().map(it -> it.with(reports)).toList();
+            movements.addAll(PastResourceChangeFinder.of(entry.getKey(), reported));
+        }
         // A clone has no downtime, because its other instances keep running.
         if (!downs.isEmpty())
             downs.keySet()

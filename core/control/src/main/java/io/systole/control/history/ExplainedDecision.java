@@ -8,6 +8,7 @@ import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.explain.Why;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,21 +42,15 @@ public record ExplainedDecision(
         var cib = CibReader.fromTree(decision.before());
         Policy policy = choice.apply(Scheduler.policyOf(cib, decision.at()));
         var explanation = Scheduler.scheduleLive(cib, decision.at(), policy).explanation();
-        var movements =
-                decision.movements().stream()
-                        .map(movement ->
-                                new ExplainedChange(
-                                        movement,
-                                        because(
-                                                decision,
-                                                movement,
-                                                explanation.why(movement.resource()))))
-                        .toList();
+        var movements = new ArrayList<ExplainedChange>();
+        for (var it : decision.movements())
+            movements.add(
+                    new ExplainedChange(it, because(decision, it, explanation.why(it.resource()))));
         return new ExplainedDecision(
                 decision.number(),
                 decision.at(),
                 policy,
-                movements,
+                List.copyOf(movements),
                 TemporaryEntries.otherChanges(decision.previous(), decision.before(), disclosure));
     }
 

@@ -27,13 +27,10 @@ final class FalseAlarmFinder {
         if (!operation.isRecurring() || operation.isPending()) return Optional.empty();
         if (!operation.hasSucceeded()) open.putIfAbsent(place, operation);
         if (!operation.hasSucceeded() || !endsAlarm(operation)) return Optional.empty();
-        return Optional.ofNullable(open.remove(place))
-                .map(alarm ->
-                        new FalseAlarm(
-                                alarm.began(),
-                                place.resource(),
-                                place.host(),
-                                Secrets.of(document).maskedIn(alarm.failure().orElseThrow())));
+        PastOperation alarm = open.remove(place);
+        if (alarm == null) return Optional.empty();
+        String failure = Secrets.of(document).maskedIn(alarm.failure().orElseThrow());
+        return Optional.of(new FalseAlarm(alarm.began(), place.resource(), place.host(), failure));
     }
 
     void retain(PresentNames present) {

@@ -60,10 +60,7 @@ final class MembershipChanges {
     List<HostEvent> in(Element document, Instant at) {
         lossDelay = LossDelay.of(document).orElse(lossDelay);
         var events = new ArrayList<HostEvent>();
-        for (Element entry :
-                document.children("status")
-                        .flatMap(status -> status.children("node_state"))
-                        .toList()) {
+        for (Element entry : document.grandchildren("status", "node_state").toList()) {
             if (LenientParser.isTrue(entry.attribute("remote_node", ""))) continue;
             var host = new NodeName(entry.attribute("uname", entry.id()));
             State was = states.get(host);

@@ -91,24 +91,11 @@ final class PastResourceChangeFinder {
                     first,
                     result(first, start));
         }
-        for (PastOperation stop : stops)
-            add(
-                    Manner.STOPPED,
-                    Optional.of(stop.host()),
-                    Optional.empty(),
-                    stop,
-                    result(stop, stop));
+        for (PastOperation stop : stops) addStop(stop);
     }
 
     private void findFailedStops() {
-        for (PastOperation stop : all(Task.STOP))
-            if (stop.failure().isPresent())
-                add(
-                        Manner.STOPPED,
-                        Optional.of(stop.host()),
-                        Optional.empty(),
-                        stop,
-                        result(stop, stop));
+        for (PastOperation stop : all(Task.STOP)) if (stop.failure().isPresent()) addStop(stop);
     }
 
     /// Adds promotions and demotions. A demotion that only precedes a stop on the same host is left out.
@@ -116,6 +103,10 @@ final class PastResourceChangeFinder {
         for (PastOperation promotion : all(Task.PROMOTE)) addRole(Manner.PROMOTED, promotion);
         for (PastOperation demotion : all(Task.DEMOTE))
             if (on(demotion.host(), all(Task.STOP)).isEmpty()) addRole(Manner.DEMOTED, demotion);
+    }
+
+    private void addStop(PastOperation stop) {
+        add(Manner.STOPPED, Optional.of(stop.host()), Optional.empty(), stop, result(stop, stop));
     }
 
     private void addRole(Manner manner, PastOperation operation) {

@@ -110,12 +110,8 @@ public final class LoadMeter {
                 .flatMap(it -> it.vms().stream())
                 .filter(it -> it.resource().equals(resource))
                 .findFirst()
-                .map(it ->
-                        new Tracked(
-                                new Mean(it.demand().cores(), MEAN_SECONDS),
-                                /* memory= */ 0,
-                                Optional.of(now),
-                                now))
+                .map(it -> new Mean(it.demand().cores(), MEAN_SECONDS))
+                .map(mean -> new Tracked(mean, /* memory= */ 0, Optional.of(now), now))
                 .orElse(
                         new Tracked(
                                 Mean.NONE, /* memory= */ 0, /* arrived= */ Optional.empty(), now));
@@ -124,19 +120,14 @@ public final class LoadMeter {
     /// Builds the report. Each VM has the minutes since it arrived by a migration, or `NEVER_MOVED`.
     private LoadReport report(Sample sample) {
         var measured = new ArrayList<LoadReport.Vm>();
-        vms.forEach((resource, it) ->
-                measured.add(
-                        new LoadReport.Vm(
-                                resource,
-                                new Amount(it.mean().cores(), it.memory()),
-                                it.arrived()
-                                        .map(at ->
-                                                Math.clamp(
-                                                        Duration.between(at, sample.at())
-                                                                .toMinutes(),
-                                                        0,
-                                                        LoadReport.Vm.NEVER_MOVED))
-                                        .orElse(LoadReport.Vm.NEVER_MOVED))));
+        for (var vm : vms.entrySet()) {
+            Tracked it = vm.getValue();
+            var never = LoadReport.Vm.NEVER_MOVED;
+            var since = it.arrived().map(at -> Duration.between(at, sample.at()).toMinutes());
+            var minutes = since.isPresent() ? Math.clamp(since.get(), 0, never) : never;
+            var demand = new Amount(it.mean().cores(), it.memory());
+            measured.add(new LoadReport.Vm(vm.getKey(), demand, minutes));
+        }
         return new LoadReport(
                 host,
                 sample.at(),

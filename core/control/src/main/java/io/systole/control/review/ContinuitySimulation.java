@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /// Replays a saved scheduler input under `continuity`, to find out whether an interruption was avoidable. The first transition
 /// often only probes or monitors, so the following transitions are simulated too. Each simulated operation succeeds.
@@ -85,14 +86,8 @@ final class ContinuitySimulation {
         Element block =
                 TreeEdit.pair(
                         Element.of("meta_attributes", "id", "systole-review"), "on-change", "keep");
-        return CibReader.fromTree(
-                input.cib()
-                        .root()
-                        .changingChild(
-                                "configuration",
-                                it ->
-                                        it.changingChild(
-                                                "rsc_defaults",
-                                                defaults -> defaults.adding(block))));
+        UnaryOperator<Element> addDefault =
+                it -> it.changingChild("rsc_defaults", defaults -> defaults.adding(block));
+        return CibReader.fromTree(input.cib().root().changingChild("configuration", addDefault));
     }
 }

@@ -32,8 +32,7 @@ final class Histories {
 
     Histories(Element document) {
         histories = OperationHistories.of(document);
-        for (Element state :
-                document.children("status").flatMap(it -> it.children("node_state")).toList()) {
+        for (Element state : document.grandchildren("status", "node_state").toList()) {
             var host = new NodeName(state.attribute("uname", state.id()));
             // Older versions don't record whether a remote node is connected.
             boolean isUnrecorded =

@@ -16,7 +16,9 @@ import io.systole.scheduler.explain.ResourceChange.Verb;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -170,12 +172,9 @@ final class PastPlan {
 
     private boolean plansOperation(String resource, Task task, NodeName host) {
         return pacemakerDecision().schedule().graph().steps().stream()
-                .anyMatch(step ->
-                        step.operation().equals(task)
-                                && step.resource()
-                                        .filter(it -> it.id().equals(resource))
-                                        .isPresent()
-                                && step.target().filter(it -> host.isSame(it.name())).isPresent());
+                .filter(step -> step.operation().equals(task))
+                .filter(step -> step.resource().filter(it -> it.id().equals(resource)).isPresent())
+                .anyMatch(step -> step.target().filter(it -> host.isSame(it.name())).isPresent());
     }
 
     /// Whether the plan changes `resource` because it is ordered after `first`.
@@ -206,20 +205,15 @@ final class PastPlan {
                         .flatMap(why -> why.causes().stream())
                         .toList();
         var secrets = Secrets.of(input.document());
-        var because =
-                OperatorReasonText.of(input.document()).lines(causes).stream()
-                        .map(line ->
-                                new Cause.Line(
-                                        line.depth(),
-                                        secrets.maskedIn(line.sentence()),
-                                        line.isLink()))
-                        .toList();
+        var because = new ArrayList<Cause.Line>();
+        for (var it : OperatorReasonText.of(input.document()).lines(causes))
+            because.add(new Cause.Line(it.depth(), secrets.maskedIn(it.sentence()), it.isLink()));
         return new InterruptionAssessment(
                 kind(outage, origin),
                 origin,
                 pacemakerDecision().trial().of(outage.resource(), origin),
                 input.name(),
-                because);
+                List.copyOf(because));
     }
 
     /// Classifies an outage by its origin. `HEALTHY` means that the resource was stopped although it had not failed itself,

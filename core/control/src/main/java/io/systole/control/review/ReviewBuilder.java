@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /// Builds a [Review] from saved inputs, which are added one by one, the oldest first. Only the latest input is kept in memory.
 public final class ReviewBuilder {
@@ -66,18 +65,10 @@ public final class ReviewBuilder {
         if (!CibValues.hasSameConfiguration(lastPlan.input().document(), input.document()))
             addResources(input.document());
         var histories = new Histories(input.document());
-        var step =
-                new ResourceTracker.Step(
-                        lastPlan,
-                        input,
-                        histories,
-                        isAfterGap,
-                        operations.advance(input.document()).stream()
-                                .collect(
-                                        Collectors.groupingBy(
-                                                PastOperation::resource,
-                                                TreeMap::new,
-                                                Collectors.toList())));
+        var news = new TreeMap<String, List<PastOperation>>();
+        for (PastOperation it : operations.advance(input.document()))
+            news.computeIfAbsent(it.resource(), _ -> new ArrayList<>()).add(it);
+        var step = new ResourceTracker.Step(lastPlan, input, histories, isAfterGap, news);
         // The next plan is told which resources are down, because it may only continue an aborted
         // transition. Its stops then keep the assessment of the plan that began the interruption.
         var down = new HashMap<String, InterruptionAssessment>();

@@ -63,8 +63,7 @@ public final class NewOperationFinder {
     /// Remembers the operations of the next CIB, and returns the new ones, the oldest first.
     public List<PastOperation> advance(Element document) {
         var found = new ArrayList<PastOperation>();
-        for (Element host :
-                document.children("status").flatMap(it -> it.children("node_state")).toList()) {
+        for (Element host : document.grandchildren("status", "node_state").toList()) {
             Element before = lastSeen.put(host.id(), host);
             if (host == before) continue;
             List<Element> earlier = before == null ? List.of() : ResourceHistory.elementsIn(before);

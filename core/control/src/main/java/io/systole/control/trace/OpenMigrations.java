@@ -1,6 +1,5 @@
 package io.systole.control.trace;
 
-import io.systole.model.ExecutionStatus;
 import io.systole.model.NodeName;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,9 +67,6 @@ final class OpenMigrations {
 
     /// Returns whether the guest may yet arrive although the source has answered, because libvirt outlives a killed agent.
     boolean mayContinueTo(NodeName target) {
-        return to(target)
-                .filter(it ->
-                        it.isPending() || it.entry().status() == ExecutionStatus.TIMED_OUT.code())
-                .isPresent();
+        return to(target).filter(it -> it.isPending() || it.entry().hasTimedOut()).isPresent();
     }
 }

@@ -61,10 +61,6 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
                 || entry.exitCode() == ExitCode.INVALID_PARAMETER;
     }
 
-    boolean isArrival() {
-        return is(Task.MIGRATE_FROM) && hasSucceeded();
-    }
-
     /// Returns whether this arrival was derived from a probe by [#asArrivalOf], instead of being recorded by the target.
     public boolean isProbedArrival() {
         return entry.id().equals(PROBED_ARRIVAL_ID);
@@ -119,7 +115,7 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
     public Optional<String> failure() {
         if (isPending() || hasSucceeded()) return Optional.empty();
         if (entry.exitReason().isPresent()) return entry.exitReason();
-        boolean timedOut = entry.status() == ExecutionStatus.TIMED_OUT.code();
+        boolean timedOut = entry.hasTimedOut();
         return Optional.of(
                 timedOut ? "timed out" : ExitCode.text(entry.exitCode()).toLowerCase(Locale.ROOT));
     }

@@ -14,8 +14,7 @@ public record PresentNames(Set<String> resources, Set<NodeName> hosts) {
     public static PresentNames in(Element document) {
         var resources = new LinkedHashSet<>(ResourceSettings.ids(document));
         var hosts = new LinkedHashSet<>(CibValues.hosts(document).keySet());
-        for (Element state :
-                document.children("status").flatMap(it -> it.children("node_state")).toList()) {
+        for (Element state : document.grandchildren("status", "node_state").toList()) {
             hosts.add(new NodeName(state.attribute("uname", state.id())));
             ResourceHistory.elementsIn(state).forEach(it -> resources.add(it.id()));
         }

@@ -74,8 +74,7 @@ public final class ResourceTraces {
 
     /// Processes the states of domains that the hosts report in this CIB. Call this after its operations.
     public void followReports(Element document, Instant at) {
-        for (Element state :
-                document.children("status").flatMap(it -> it.children("node_state")).toList()) {
+        for (Element state : document.grandchildren("status", "node_state").toList()) {
             var host = new NodeName(state.attribute("uname", state.id()));
             String facts = HostFact.valueIn(state);
             if (facts.equals(lastFacts.put(host, facts)) || lostHosts.containsKey(host)) continue;

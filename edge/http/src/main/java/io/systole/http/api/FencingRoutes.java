@@ -15,6 +15,7 @@ import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.Observation;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,16 +76,11 @@ record FencingRoutes(Cluster cluster, ClusterFeed feed) {
         Map<NodeName, List<String>> devicesOf = new LinkedHashMap<>();
         for (NodeName host : feed.latest().snapshot().hosts())
             devicesOf.put(host, FenceDevices.reaching(document, host));
-        List<Device> devices =
-                FenceDevices.all(document).stream()
-                        .map(id ->
-                                new Device(
-                                        id,
-                                        devicesOf.entrySet().stream()
-                                                .filter(entry -> entry.getValue().contains(id))
-                                                .map(Map.Entry::getKey)
-                                                .toList()))
-                        .toList();
+        var devices = new ArrayList<Device>();
+        for (String id : FenceDevices.all(document)) {
+            var reached = devicesOf.entrySet().stream().filter(it -> it.getValue().contains(id));
+            devices.add(new Device(id, reached.map(Map.Entry::getKey).toList()));
+        }
         Reported<List<PastFencing>> past = cluster.fencings();
         List<HostFencing> hosts = HostFencing.of(snapshot, observed.primitives(), past);
         return new Fencings(

@@ -83,18 +83,13 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
             List<Move> moves,
             List<String> configuration) {
         static Explained of(ExplainedDecision decision) {
-            return new Explained(
-                    decision.number(),
-                    decision.at(),
-                    decision.policy(),
+            String number = decision.number();
+            var moves =
                     decision.movements().stream()
-                            .map(it ->
-                                    Move.of(
-                                            it.movement(),
-                                            decision.number(),
-                                            Optional.of(it.because())))
-                            .toList(),
-                    decision.configuration());
+                            .map(it -> Move.of(it.movement(), number, Optional.of(it.because())))
+                            .toList();
+            return new Explained(
+                    number, decision.at(), decision.policy(), moves, decision.configuration());
         }
     }
 
@@ -194,22 +189,18 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
         return questions.cached(
                 feed.latest().document(),
                 "decision %s %s".formatted(number, disclosure),
-                () ->
-                        find(
-                                        search(
-                                                feed.present().now(),
-                                                it -> find(it, number).isPresent()),
-                                        number)
-                                .map(it ->
-                                        Explained.of(
-                                                ExplainedDecision.of(
-                                                        it, feed.present().choice(), disclosure)))
-                                .orElseThrow(() ->
-                                        Refusal.of(
-                                                404,
-                                                "Unknown decision",
-                                                "There is no decision '%s'.".formatted(number),
-                                                "/v1/decisions lists them.")));
+                () -> Explained.of(explain(number, disclosure)));
+    }
+
+    private ExplainedDecision explain(String number, Disclosure disclosure) {
+        var found = find(search(feed.present().now(), it -> find(it, number).isPresent()), number);
+        if (found.isEmpty())
+            throw Refusal.of(
+                    404,
+                    "Unknown decision",
+                    "There is no decision '%s'.".formatted(number),
+                    "/v1/decisions lists them.");
+        return ExplainedDecision.of(found.get(), feed.present().choice(), disclosure);
     }
 
     private static Optional<PastDecision> find(ClusterHistory history, String number) {
@@ -262,15 +253,11 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
     // ---- Query parameters.
 
     static Optional<Instant> time(ApiRequest call, String name) {
-        return call.query(name)
-                .map(text -> {
-                    try {
-                        return Instant.parse(text);
-                    } catch (DateTimeException failure) {
-                        throw Refusal.malformed(
-                                "'%s' must be a time as 2026-12-17T08:00:00Z.".formatted(name));
-                    }
-                });
+        try {
+            return call.query(name).map(Instant::parse);
+        } catch (DateTimeException failure) {
+            throw Refusal.malformed("'%s' must be a time as 2026-12-17T08:00:00Z.".formatted(name));
+        }
     }
 
     private static int limit(ApiRequest call) {

@@ -56,11 +56,8 @@ final class OutputRoutes {
                     "Run the command on the host.");
         String text =
                 executor.work(() -> {
-                    request.query()
-                            .unknownNameError(cluster.snapshot())
-                            .ifPresent(it -> {
-                                throw Refusal.of(404, "Unknown name", it);
-                            });
+                    var error = request.query().unknownNameError(cluster.snapshot());
+                    if (error.isPresent()) throw Refusal.of(404, "Unknown name", error.get());
                     return request.answer(cluster);
                 });
         // The length lets the client detect a truncated response.
