@@ -60,6 +60,7 @@
         </meta_attributes>
         <operations>
           <op id="shop-monitor" name="monitor" interval="10s"/>
+          <op id="shop-stop" name="stop" interval="0" timeout="180s"/>
         </operations>
       </primitive>
       <primitive id="wiki" class="ocf" provider="heartbeat" type="VirtualDomain">
@@ -68,6 +69,7 @@
         </meta_attributes>
         <operations>
           <op id="wiki-monitor" name="monitor" interval="10s"/>
+          <op id="wiki-stop" name="stop" interval="0" timeout="180s"/>
         </operations>
       </primitive>
     </resources>
@@ -132,7 +134,7 @@
     <node_state id="2" uname="beta" in_ccm="true" crmd="online" join="member" expected="member" crm-debug-origin="crm_simulate">
       <transient_attributes id="2">
         <instance_attributes id="status-2">
-          <nvpair id="status-2-master-drbd" name="master-drbd" value="1000"/>
+          <nvpair id="status-2-master-drbd" name="master-drbd" value="10000"/>
         </instance_attributes>
       </transient_attributes>
       <lrm id="2">

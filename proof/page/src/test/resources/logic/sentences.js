@@ -33,6 +33,10 @@ promise('a protected cluster says what it can lose', () => {
         say(statement(fromState(state(hosts(), vms, {mayLose: ['xen2']})))));
 });
 
+promise('an accepted danger is named beside the verdict', () => {
+    same('Apart from what is accepted: fence-race.', statement(fromState(state(hosts(), vms, {accepted: ['fence-race']}))).facts.join(' '));
+});
+
 promise('a drained host is maintenance, and no risk', () => {
     const drain = {ran: [], remaining: [], blockers: []};
     const cluster = fromState(state(hosts({state: 'empty', drain}), vms, {level: 'in-maintenance', reason: 'xen2 is drained', mayLose: []}));

@@ -170,6 +170,22 @@ class EverydayCommandsIT {
         type("__names vms", 0, "vm1\nvm2");
     }
 
+    @Test
+    void aDangerOfTheConfigurationCountsUntilItIsAccepted() {
+        String delay = "crm_resource --resource fence-xen1 --set-parameter pcmk_delay_base -v ";
+        cluster.host("xen1").run(delay + "0");
+        try {
+            type("wait", 0, "At risk: xen1 and xen2 may fence each other");
+            type("accept fence-race --reason intended", 0, "Accepted: fence-race");
+            type("wait", 0, "at rest");
+            type("status", 0, "Protected: ");
+            type("accept fence-race --remove", 0, "No risk is accepted.");
+        } finally {
+            cluster.host("xen1").run(delay + "5s");
+            systole.type("wait");
+        }
+    }
+
     private static void nothingIsLeftBehind() {
         String configuration = cluster.host("xen1").run("cibadmin --query --scope configuration");
         assertFalse(configuration.contains("cli-"), configuration);

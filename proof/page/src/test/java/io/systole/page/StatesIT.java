@@ -33,6 +33,12 @@ class StatesIT extends BrowserFixture {
                     "{\"orderings\": [], \"colocations\": []}",
                     "/v1/decisions",
                     "{\"decisions\": [], \"gaps\": []}",
+                    "/v1/doctor",
+                    """
+                    {"findings": [
+                      {"severity": "danger", "what": "A race.", "why": "", "accept": "systole accept fence-race"},
+                      {"severity": "advice", "what": "erp stays down.", "why": "", "accepted": "<b>GPU</b>"}]}\
+                    """,
                     "/v1/checks",
                     "{\"loads\": []}",
                     "/v1/maintenance",
@@ -93,6 +99,16 @@ class StatesIT extends BrowserFixture {
         var page = open(OPERATOR);
         showCluster(page);
         text(page, "Live from xen02").waitFor();
+    }
+
+    @Test
+    void theDoctorListsAnAcceptedRiskWithItsReason() throws IOException {
+        var page = open(OPERATOR);
+        showCluster(page);
+        say(page, "location.hash = 'doctor'");
+        text(page, "1 problem found. 1 risk accepted").waitFor();
+        assertThat(page.locator(".findings .advice")).containsText("Accepted because: <b>GPU</b>");
+        assertThat(page.locator(".findings .danger")).containsText("systole accept fence-race");
     }
 
     @Test
