@@ -11,6 +11,7 @@ import io.systole.hosts.cluster.RealHosts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// Random snapshots, commits, pivots, edits and reboots, mixed with host failures. A build plays one round; `-Dminutes=60`
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /// It fails if a write, a TPM or a UEFI variable is lost, or a VM stays down. `AdministrationChaos` excuses only a host's loss just
 /// after a change of a disk. The round of a normal build waits for Systole, and excuses nothing.
 @RealHosts({GUESTS, LIBVIRT, GUEST_STATE, SYSTEMD})
+@Order(RealHosts.LONG)
 class AdministrationChaosIT {
     /// Its round has a snapshot, a commit, both kinds of copy, edits, a restart and an emptied directory.
     private static final long SEED = 10;

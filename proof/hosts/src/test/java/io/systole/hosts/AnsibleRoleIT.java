@@ -12,6 +12,7 @@ import io.systole.hosts.cluster.ConfigurationPart;
 import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.Scheduler;
+import io.systole.hosts.cluster.Slow;
 import io.systole.hosts.machine.Host;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +45,7 @@ class AnsibleRoleIT {
     }
 
     @Test
+    @Slow
     void itUpgradesAnEarlierVersion() throws IOException {
         playTwice(ClusterSetup.of("xen1", "xen2").withPackage(Packages.former()));
     }

@@ -28,11 +28,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// The daemons of three hosts serve the API: to root by a socket, and over TLS to members of haclient. By the cluster's ACLs Anna may
 /// change it, and Carl only see it. Dora may see all but passwords, Emil has no role, and Finn loses his.
 @RealHosts({GUESTS, SYSTEMD, CURL})
+@Order(RealHosts.LONG)
 class ApiIT {
     private static final String ANNA = "anna:sesame";
     private static final String CARL = "carl:sesame";

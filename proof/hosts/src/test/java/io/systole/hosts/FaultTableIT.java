@@ -4,6 +4,7 @@ import static io.systole.hosts.cluster.Software.FUSE;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.RealHosts;
@@ -17,15 +18,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// Writes the README's table of faults: `mvn -Dquick -pl proof/hosts -am verify -Dit.test=FaultTableIT -Drewrite`.
+/// Checks the README's table of faults: `mvn -Dquick -pl proof/hosts -am verify -Dit.test=FaultTableIT`. `-Drewrite` writes it first.
 @RealHosts({GUESTS, LIBVIRT, FUSE})
-@EnabledIfSystemProperty(named = "systole.rewrite", matches = "true")
+@EnabledIfSystemProperty(named = "it.test", matches = ".*FaultTableIT.*")
 class FaultTableIT {
     private static final Path README = Path.of(System.getProperty("systole.home"), "README.md");
     private static final String BEGIN = "<!-- FaultTableIT writes from here -->\n";
@@ -46,8 +48,7 @@ class FaultTableIT {
             stock = other.get();
         }
         String text = Files.readString(README);
-        Files.writeString(
-                README,
+        compareOrRewrite(
                 text.substring(0, text.indexOf(BEGIN))
                         + BEGIN
                         + table(stock, systole, hungStorageRow(text))
@@ -70,9 +71,24 @@ class FaultTableIT {
             int systole = rebootsByHungStorage(Scheduler.SYSTOLE);
             String row = "%s %d | %d |".formatted(HUNG_STORAGE, stock.get(), systole);
             String text = Files.readString(README);
-            Files.writeString(README, text.replace(hungStorageRow(text), row));
+            compareOrRewrite(text.replace(hungStorageRow(text), row));
             assertEquals(0, systole);
         }
+    }
+
+    /// Only the rows are compared: the times below them differ from run to run.
+    private static void compareOrRewrite(String measured) throws IOException {
+        if (Boolean.getBoolean("systole.rewrite")) Files.writeString(README, measured);
+        else
+            assertIterableEquals(
+                    rows(Files.readString(README)), rows(measured), "the README's table");
+    }
+
+    private static List<String> rows(String readme) {
+        return readme.substring(readme.indexOf(BEGIN), readme.indexOf(END))
+                .lines()
+                .filter(it -> it.startsWith("|"))
+                .toList();
     }
 
     private static int rebootsByHungStorage(Scheduler scheduler) throws IOException {

@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.systole.hosts.cluster.Needs;
 import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
+import io.systole.hosts.cluster.Slow;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.machine.Hosts;
 import java.io.IOException;
@@ -72,6 +73,7 @@ class InstalledPackageIT {
 
     @Test
     @Needs(SYSTEMD)
+    @Slow
     void theServicesAreSwitchedOnAfterARemovalOfAnEarlierVersion() throws IOException {
         assertServicesAreOnAfterARemovalOf(Packages.former());
     }

@@ -17,29 +17,47 @@ import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Operator;
 import io.systole.hosts.operator.Systoled;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// Guests under a real libvirt, moved by the standard agent VirtualDomain.
 @RealHosts({GUESTS, LIBVIRT})
+@Order(RealHosts.LONG)
 class LibvirtIT {
 
+    /// Both parts need the same cluster, and the first leaves it without a running guest.
     @Test
-    void eachHostIsDrainedInTurnThoughMigrationsFail() throws Exception {
+    @Needs(SYSTEMD)
+    void migrationsAreRetriedAndObserved() throws Exception {
         try (var cluster = ClusterSetup.textbook("xen1", "xen2").start()) {
             for (Host host : cluster.hosts()) host.run("start-libvirt");
-            cluster.add(domain("vm1"), domain("vm2"), order("vm1", "vm2"));
-
-            var watch = cluster.watch();
-            for (Host host : cluster.hosts()) {
-                cluster.nextTime("migrate_to", "vm1", "exit 1");
-                cluster.standby(host);
-                cluster.untilEmpty(host);
-                cluster.endStandby(host);
-                cluster.untilIdle();
-            }
-            assertEquals(List.of(), watch.interruptions());
-            assertEquals("xen1", cluster.where("vm1"));
+            // The guests ignore a shutdown request, and a busy machine needs time to destroy them.
+            cluster.coordinator()
+                    .run("crm_attribute --type op_defaults --name timeout --update 60s");
+            eachHostIsDrainedInTurnThoughMigrationsFail(cluster);
+            eachHostSeesHowFarAMigrationIsAndWhichDomainIsItsCopy(cluster);
         }
+    }
+
+    private static void eachHostIsDrainedInTurnThoughMigrationsFail(Cluster cluster) {
+        cluster.add(
+                domain("vm1").withParameter("force_stop", "true"),
+                domain("vm2").withParameter("force_stop", "true"),
+                order("vm1", "vm2"));
+
+        var watch = cluster.watch();
+        for (Host host : cluster.hosts()) {
+            cluster.nextTime("migrate_to", "vm1", "exit 1");
+            cluster.standby(host);
+            cluster.untilEmpty(host);
+            cluster.endStandby(host);
+            cluster.untilIdle();
+        }
+        assertEquals(List.of(), watch.interruptions());
+        assertEquals("xen1", cluster.where("vm1"));
+
+        cluster.disable("vm2");
+        cluster.disable("vm1");
     }
 
     /// Each host has its own copy of the definition, and the target lacks it.
@@ -102,39 +120,29 @@ class LibvirtIT {
         return host.run("cibadmin --query | grep '#systole-facts' || true").strip();
     }
 
-    @Test
-    @Needs(SYSTEMD)
-    void eachHostSeesHowFarAMigrationIsAndWhichDomainIsItsCopy() throws Exception {
-        try (var cluster = ClusterSetup.textbook("xen1", "xen2").start()) {
-            for (Host host : cluster.hosts()) host.run("start-libvirt");
-            // The guest ignores a shutdown request, and a busy machine needs time to destroy it.
-            cluster.coordinator()
-                    .run("crm_attribute --type op_defaults --name timeout --update 60s");
-            cluster.add(domain("big").withParameter("force_stop", "true"));
-            Host from = cluster.host(cluster.where("big"));
-            Host to = cluster.host(from.name().equals("xen1") ? "xen2" : "xen1");
-            until(
-                    "big has filled its memory",
-                    () -> from.attempt("test -s /serial/big").succeeded());
-            String refusal =
-                    from.attempt("runuser -u hacluster -- virsh -c qemu:///system list").output();
-            assertTrue(
-                    refusal.contains("polkit"),
-                    "libvirt has its default authentication: " + refusal);
-            from.run("virsh migrate-setspeed big 1");
-            try (var daemon = Systoled.on(from);
-                    var observer = Operator.on(to)) {
-                until("the daemon follows the cluster", daemon::isConnected);
-                cluster.move("big", to);
-                until("it is seen", () -> observer.ask("progress").startsWith("{big=0."));
-                from.run("virsh migrate-setspeed big 1000");
-                cluster.untilOn("big", to);
-                until("it is over", () -> observer.ask("progress").equals("{}"));
-                String attribute = "attrd_updater --query --all --name systole-migrations";
-                until("it is forgotten", () -> to.run(attribute).contains("value=\"\""));
-                try (var _ = Systoled.on(to)) {
-                    cleanUpBesideAPausedCopy(cluster, to, from);
-                }
+    private static void eachHostSeesHowFarAMigrationIsAndWhichDomainIsItsCopy(Cluster cluster)
+            throws Exception {
+        cluster.add(domain("big").withParameter("force_stop", "true"));
+        Host from = cluster.host(cluster.where("big"));
+        Host to = cluster.host(from.name().equals("xen1") ? "xen2" : "xen1");
+        until("big has filled its memory", () -> from.attempt("test -s /serial/big").succeeded());
+        String refusal =
+                from.attempt("runuser -u hacluster -- virsh -c qemu:///system list").output();
+        assertTrue(
+                refusal.contains("polkit"), "libvirt has its default authentication: " + refusal);
+        from.run("virsh migrate-setspeed big 1");
+        try (var daemon = Systoled.on(from);
+                var observer = Operator.on(to)) {
+            until("the daemon follows the cluster", daemon::isConnected);
+            cluster.move("big", to);
+            until("it is seen", () -> observer.ask("progress").startsWith("{big=0."));
+            from.run("virsh migrate-setspeed big 1000");
+            cluster.untilOn("big", to);
+            until("it is over", () -> observer.ask("progress").equals("{}"));
+            String attribute = "attrd_updater --query --all --name systole-migrations";
+            until("it is forgotten", () -> to.run(attribute).contains("value=\"\""));
+            try (var _ = Systoled.on(to)) {
+                cleanUpBesideAPausedCopy(cluster, to, from);
             }
         }
     }

@@ -55,11 +55,11 @@ class MixedVersionsIT {
     void drainsBalancesAndFollowsSnapshotsWithEitherHostAsDc() throws IOException {
         Path former = Packages.former();
         Path present = Packages.systole();
-        try (var cluster = ClusterSetup.textbook("xen1", "xen2").withPackage(former).start()) {
+        try (var cluster =
+                systemd.start(
+                        ClusterSetup.textbook("xen1", "xen2").withPackage(former), SMALL_HOST)) {
             Host old = cluster.host("xen1");
             Host upgraded = cluster.host("xen2");
-            for (Host host : cluster.hosts()) host.run(SMALL_HOST);
-            systemd.reboot(cluster);
             var guests =
                     List.of(
                             WritingGuest.define(cluster, "writer-a", old),

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.Scheduler;
+import io.systole.hosts.cluster.Slow;
 import io.systole.hosts.comparison.Fault;
 import io.systole.hosts.comparison.FaultCluster;
 import io.systole.hosts.machine.Host;
@@ -20,9 +21,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// No guest is restarted on a suspicion, and each one for a reason. The slow cases need `-Dsystole.slow=true`.
+/// No guest is restarted on a suspicion, and each one for a reason.
 @RealHosts({GUESTS, LIBVIRT})
 @Order(RealHosts.LONG)
 class MonitorRetryIT {
@@ -100,7 +100,7 @@ class MonitorRetryIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "systole.slow", matches = "true")
+    @Slow
     void theFormerGuestIsStoppedWhereverItIs() throws IOException {
         try (var on = new FaultCluster(Scheduler.SYSTOLE, "xen1", "xen2", "xen3")) {
             Cluster cluster = on.cluster();
@@ -129,7 +129,7 @@ class MonitorRetryIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "systole.slow", matches = "true")
+    @Slow
     void theCountOfUnansweredQuestionsOutlivesTheCoordinator() throws IOException {
         try (var on = new FaultCluster(Scheduler.SYSTOLE, "xen1", "xen2", "xen3")) {
             Cluster cluster = on.cluster();

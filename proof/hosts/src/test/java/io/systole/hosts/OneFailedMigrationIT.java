@@ -14,9 +14,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// Draws the picture in the README: `mvn -Dquick -pl proof/hosts -am verify -Dit.test=OneFailedMigrationIT -Drewrite`.
+/// Checks what the picture in the README shows. This also draws it again:
+/// `mvn -Dquick -pl proof/hosts -am verify -Dit.test=OneFailedMigrationIT -Drewrite`.
 @RealHosts({GUESTS, LIBVIRT})
-@EnabledIfSystemProperty(named = "systole.rewrite", matches = "true")
+@EnabledIfSystemProperty(named = "it.test", matches = ".*OneFailedMigrationIT.*")
 class OneFailedMigrationIT {
 
     @Test
@@ -24,8 +25,10 @@ class OneFailedMigrationIT {
         Story stock = Story.of(Scheduler.STOCK);
         Story systole = Story.of(Scheduler.SYSTOLE);
         assertEquals(0, systole.reboots());
-        Files.writeString(
-                Path.of(System.getProperty("systole.home"), "docs/one-failed-migration.svg"),
-                StoryPicture.of(stock, systole));
+        assertEquals(2, stock.reboots());
+        if (Boolean.getBoolean("systole.rewrite"))
+            Files.writeString(
+                    Path.of(System.getProperty("systole.home"), "docs/one-failed-migration.svg"),
+                    StoryPicture.of(stock, systole));
     }
 }

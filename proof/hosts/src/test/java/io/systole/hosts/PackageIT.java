@@ -19,6 +19,7 @@ import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.Scheduler;
 import io.systole.hosts.cluster.ServiceWatch;
+import io.systole.hosts.cluster.Slow;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Api;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Systole is installed in a running cluster of stock Pacemaker, and removed again.
 @RealHosts(DPKG)
-@Order(RealHosts.LONG)
+@Order(RealHosts.LONGEST)
 class PackageIT {
     private static final String PROGRAM = "/usr/lib/pacemaker/pacemaker-schedulerd";
     private static final String DAEMON = "pgrep -f '[s]ystole-schedulerd.jar'";
@@ -86,6 +87,7 @@ class PackageIT {
     /// The earlier version decides from the first boot on, for its own exchange may not have been harmless.
     @Test
     @Needs(GUESTS)
+    @Slow
     void inAnUpgradeFromAnEarlierVersionAgentsOnlyMonitor() throws Exception {
         Path systole = Packages.systole();
         try (var cluster = guests(textbook().withPackage(Packages.former()))) {

@@ -69,10 +69,9 @@ class PowerFailureIT {
     void startOnce() throws IOException {
         if (cluster != null) return;
         cluster =
-                ClusterSetup.textbook("xen1", "xen2", "xen3")
-                        .withPackage(Packages.systole())
-                        .start();
-        SYSTEMD_HOSTS.reboot(cluster);
+                SYSTEMD_HOSTS.start(
+                        ClusterSetup.textbook("xen1", "xen2", "xen3")
+                                .withPackage(Packages.systole()));
         cluster.add(stopped(DB), stopped(APP), stopped("spare"), order(DB, APP));
         HOMES.forEach((guest, host) -> {
             WRITES.put(guest, new WriteJudge(cluster.shared(), guest));

@@ -13,15 +13,18 @@ import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.Scheduler;
+import io.systole.hosts.cluster.Slow;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.machine.Systemd;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// A plain reboot of a host with systemd, whose agent has started no VM, and so has not ordered Pacemaker after libvirt.
 @RealHosts({GUESTS, LIBVIRT, SYSTEMD, DPKG})
+@Order(RealHosts.LONG)
 class RebootPackageIT {
     /// In place of the distribution's units, whose package would start libvirt on the machine. libvirt-guests ends the guests.
     private static final String UNITS =
@@ -47,6 +50,7 @@ class RebootPackageIT {
     }
 
     @Test
+    @Slow
     void anAdoptedVmMigratesFromAnUpgradeOn() throws IOException {
         assertMigratesAfter(List.of(Packages.former(), Packages.systole()));
     }

@@ -13,6 +13,7 @@ import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
+import io.systole.hosts.cluster.Slow;
 import io.systole.hosts.domain.DomainCluster;
 import io.systole.hosts.domain.SystemdHosts;
 import io.systole.hosts.domain.WritingGuest;
@@ -40,7 +41,7 @@ class RebuildIT {
 
     @Test
     void aHostAndThenTheClusterAreRebuiltFromTheBackup() throws IOException {
-        try (var cluster = setup.withPackage(Packages.systole()).start()) {
+        try (var cluster = systemd.start(setup.withPackage(Packages.systole()))) {
             Host rebuilt = cluster.host("xen2");
             Host other = cluster.host("xen1");
             WritingGuest guest = startGuest(cluster, rebuilt);
@@ -79,9 +80,10 @@ class RebuildIT {
     }
 
     @Test
+    @Slow
     void aDowngradeAndTheNextUpgradeLeaveTheGuestRunning() throws IOException {
         Path former = Packages.former();
-        try (var cluster = setup.withPackage(Packages.systole()).start()) {
+        try (var cluster = systemd.start(setup.withPackage(Packages.systole()))) {
             WritingGuest guest = startGuest(cluster, cluster.host("xen2"));
             int boot = guest.boot();
             for (Path file : List.of(former, Packages.systole())) {
@@ -99,9 +101,8 @@ class RebuildIT {
         }
     }
 
-    /// Reboots the hosts with systemd, and adds a running guest to the cluster.
-    private WritingGuest startGuest(Cluster cluster, Host home) throws IOException {
-        systemd.reboot(cluster);
+    /// Adds a running guest to the cluster.
+    private static WritingGuest startGuest(Cluster cluster, Host home) {
         WritingGuest guest = WritingGuest.define(cluster, GUEST, home);
         home.run("systole add %s %s".formatted(GUEST, DomainCluster.PARAMETERS));
         return guest;

@@ -30,10 +30,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// The operator's daemon runs on each of three hosts, and is killed again and again.
 @RealHosts({GUESTS, SYSTEMD})
+@Order(RealHosts.LONG)
 class SystoledIT {
     private static final List<String> RUN = List.of("xen2", "xen3", "xen1");
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -83,6 +84,12 @@ public final class ClusterSetup {
 
     /// Boots the hosts and starts Corosync and Pacemaker on them.
     public Cluster start() {
+        return start(_ -> {}, host -> host.run("/etc/at-boot"));
+    }
+
+    /// @param prepare completes the installation of a host
+    /// @param launch starts its daemons, once all hosts are prepared
+    public Cluster start(Consumer<Host> prepare, Consumer<Host> launch) {
         Hosts hosts = Hosts.boot(names);
         try {
             Files.createDirectory(hosts.shared().resolve("faults"));
@@ -91,11 +98,11 @@ public final class ClusterSetup {
             PowerSwitch power = PowerSwitch.of(hosts);
             if (fencing == Fencing.MANAGEMENT_CONTROLLERS) hosts.startManagementControllers();
             for (Host host : hosts.all()) install(host);
+            hosts.all().forEach(prepare);
             // A host that comes much later than the others would be fenced.
             try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 hosts.all().stream()
-                        .map(host ->
-                                CompletableFuture.runAsync(() -> host.run("/etc/at-boot"), threads))
+                        .map(host -> CompletableFuture.runAsync(() -> launch.accept(host), threads))
                         .toList()
                         .forEach(CompletableFuture::join);
             }
@@ -107,6 +114,10 @@ public final class ClusterSetup {
         } catch (IOException e) {
             hosts.close();
             throw new UncheckedIOException(e);
+        } catch (RuntimeException | AssertionError e) {
+            hosts.save(records());
+            hosts.close();
+            throw e;
         }
     }
 

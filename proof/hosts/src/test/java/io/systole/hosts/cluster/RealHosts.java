@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// Marks tests that need hosts. Where hosts can't be created, the tests are skipped.
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith(RealHosts.Condition.class)
+@ExtendWith({RealHosts.Condition.class, ClassTimer.class})
 public @interface RealHosts {
 
     /// The `@Order` of a class that takes five minutes or more. It starts first, so that the build does not end with it alone.

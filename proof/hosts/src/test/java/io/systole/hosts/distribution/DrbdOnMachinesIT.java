@@ -18,11 +18,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A maintenance run with a real DRBD and LINBIT's agent. `ReplicatedStorageTest` has a double with the scores that are asserted here.
 @RealHosts({})
-@ExtendWith(RealMachines.class)
 @EnabledIfSystemProperty(
         named = "it.test",
         matches = ".*Machine.*",
         disabledReason = "not requested: .ci/run machines runs it")
+@ExtendWith(RealMachines.class)
 class DrbdOnMachinesIT {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 

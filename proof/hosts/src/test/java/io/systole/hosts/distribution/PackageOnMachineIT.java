@@ -24,11 +24,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The life of the package on a machine whose AppArmor confines libvirt. Guests that Systole does not know must never notice it.
 @RealHosts(GUESTS)
-@ExtendWith(RealMachines.class)
 @EnabledIfSystemProperty(
         named = "it.test",
         matches = ".*Machine.*",
         disabledReason = "not requested: .ci/run machines runs it")
+@ExtendWith(RealMachines.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PackageOnMachineIT {
     /// Its package links the hook to a file that AppArmor does not let libvirt run.

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A guest's TPM in a cluster of one machine, whose AppArmor confines libvirt, with NFS and `root_squash`.
 @RealHosts({GUESTS, IPMI})
-@ExtendWith(RealMachines.class)
 @EnabledIfSystemProperty(
         named = "it.test",
         matches = ".*Machine.*",
         disabledReason = "not requested: .ci/run machines runs it")
+@ExtendWith(RealMachines.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TpmOnMachineIT {
     private static final String TRY_HOOK = "/usr/lib/systole/helper try-hook";

@@ -25,11 +25,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// The main job on two machines with NFS and `root_squash`: an application and its database outlast the maintenance of both hosts.
 /// Each host needs a core.
 @RealHosts({GUESTS, IPMI})
-@ExtendWith(RealMachines.class)
 @EnabledIfSystemProperty(
         named = "it.test",
         matches = ".*Machine.*",
         disabledReason = "not requested: .ci/run machines runs it")
+@ExtendWith(RealMachines.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TwoMachinesIT {
     private static MachineCluster cluster;

@@ -3,9 +3,11 @@ package io.systole.hosts.domain;
 import static io.systole.hosts.cluster.Await.until;
 
 import io.systole.hosts.cluster.Cluster;
+import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.machine.Systemd;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,22 +27,33 @@ public final class SystemdHosts implements AutoCloseable {
 
     private final List<Systemd> controlGroups = new ArrayList<>();
 
-    /// Reboots all hosts with systemd, and waits for their storage.
-    public void reboot(Cluster cluster) throws IOException {
-        for (Host host : cluster.hosts()) prepare(host);
-        for (Host host : cluster.hosts()) cluster.shutDown(host);
-        cluster.hosts().forEach(Host::boot);
-        cluster.untilComplete();
+    /// Starts a cluster whose hosts have systemd, and waits for their storage.
+    ///
+    /// @param settings lines of bash that each host runs before systemd starts
+    public Cluster start(ClusterSetup setup, String... settings) {
+        Cluster cluster =
+                setup.start(
+                        host -> {
+                            for (String line : settings) host.run(line);
+                            prepare(host);
+                            host.cutPower();
+                        },
+                        Host::boot);
         for (Host host : cluster.hosts())
             until("the storage is mounted", () -> host.attempt("mountpoint /vms").succeeded());
+        return cluster;
     }
 
     /// Takes effect at the host's next boot.
-    public void prepare(Host host) throws IOException {
+    public void prepare(Host host) {
         host.run(
                 "mkdir -p /shared/backup; ln -s /shared/backup /srv/backup; start-libvirt; "
                         + UNITS);
-        controlGroups.add(Systemd.atNextBootOf(host));
+        try {
+            controlGroups.add(Systemd.atNextBootOf(host));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
