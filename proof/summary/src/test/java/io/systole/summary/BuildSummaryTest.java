@@ -3,10 +3,12 @@ package io.systole.summary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,11 +34,11 @@ class BuildSummaryTest {
                         "  * the RPM: no rpmbuild",
                         "  * no root",
                         "      4 tests in A, B, C and 1 more",
-                        "  * " + Skip.NOT_REQUESTED,
+                        "  * " + TestResult.NOT_REQUESTED,
                         "      1 test in G",
-                        "  * " + Skip.NO_DATA,
+                        "  * " + TestResult.NO_DATA,
                         "      2 tests in E, F"),
-                BuildSummary.lines(project, "target", STARTED));
+                BuildSummary.lines(BuildResults.read(project, "target", STARTED)));
     }
 
     @Test
@@ -45,7 +47,50 @@ class BuildSummaryTest {
         write("app/packages/target/skipped.txt", "the RPM: no rpmbuild\n", BEFORE);
         assertEquals(
                 List.of("This build skipped nothing."),
-                BuildSummary.lines(project, "target", STARTED));
+                BuildSummary.lines(BuildResults.read(project, "target", STARTED)));
+    }
+
+    @Test
+    void theCheckNamesExactlyTheLinesThatItsListLacks() throws IOException {
+        report("A", disabled("no root"), DURING);
+        report("B", disabled("no root"), DURING);
+        report("C", aborted("Assumption failed: no browser"), DURING);
+        report("D", "<skipped/>", DURING);
+        write("app/packages/target/skipped.txt", "the RPM: no rpmbuild\n", DURING);
+        String list = "# B: no root\nA: no root\nC: no root\n";
+        String lacking = "B: no root\nC: no browser\nD: no reason is given\nthe RPM: no rpmbuild\n";
+
+        assertEquals(new ProgramRun(1, lacking), check(list));
+        assertEquals(new ProgramRun(0, ""), check(list + lacking));
+    }
+
+    @Test
+    void aRequiredClassWithoutAResultOfThisBuildFailsTheCheck() throws IOException {
+        report("A", "", DURING);
+        report("B", "", BEFORE);
+        assertEquals(new ProgramRun(0, ""), check("", "A"));
+        assertEquals(new ProgramRun(1, "B: none of its tests was reported\n"), check("", "A", "B"));
+    }
+
+    /// From its source, as `.ci/run` starts it.
+    private ProgramRun check(String list, String... required) throws IOException {
+        write("list", list, BEFORE);
+        var command =
+                new ArrayList<>(
+                        List.of(
+                                System.getProperty("java.home") + "/bin/java",
+                                System.getProperty("systole.home")
+                                        + "/proof/summary/src/main/java/io/systole/summary/SkipCheck.java",
+                                ".",
+                                "target",
+                                STARTED.toString(),
+                                "list"));
+        command.addAll(List.of(required));
+        return ProgramRun.of(
+                new ProcessBuilder(command)
+                        .directory(project.toFile())
+                        .redirectError(Redirect.INHERIT)
+                        .start());
     }
 
     private static String disabled(String reason) {

@@ -10,33 +10,35 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/// One skipped test. Tests that lack the same thing have the same reason.
+/// One test in a report.
 ///
 /// @param testClass without its package
-record Skip(String testClass, String reason) {
+/// @param skipReason empty if it has run. Tests that lack the same thing have the same reason
+record TestResult(String testClass, String skipReason) {
     static final String NOT_REQUESTED = "these run only on request: see CONTRIBUTING.md";
     static final String NO_DATA =
             "third-party regression data is not in ../shared: see \"Outside data\" in CONTRIBUTING.md";
 
     /// Reads an XML report of Surefire or Failsafe.
-    static List<Skip> in(Path report) throws IOException {
-        NodeList skipped;
+    static List<TestResult> in(Path report) throws IOException {
+        NodeList tests;
         try {
-            skipped =
+            tests =
                     DocumentBuilderFactory.newDefaultInstance()
                             .newDocumentBuilder()
                             .parse(report.toFile())
-                            .getElementsByTagName("skipped");
+                            .getElementsByTagName("testcase");
         } catch (ParserConfigurationException | SAXException failure) {
             throw new IOException("cannot read " + report, failure);
         }
-        var skips = new ArrayList<Skip>();
-        for (int i = 0; i < skipped.getLength(); i++) {
-            var element = (Element) skipped.item(i);
-            String name = ((Element) element.getParentNode()).getAttribute("classname");
-            skips.add(new Skip(name.substring(name.lastIndexOf('.') + 1), reason(element)));
+        var results = new ArrayList<TestResult>();
+        for (int i = 0; i < tests.getLength(); i++) {
+            var test = (Element) tests.item(i);
+            String name = test.getAttribute("classname").replaceFirst(".*\\.", "");
+            var skipped = (Element) test.getElementsByTagName("skipped").item(0);
+            results.add(new TestResult(name, skipped == null ? "" : reason(skipped)));
         }
-        return skips;
+        return results;
     }
 
     /// A disabled test has a message, an aborted one a stack trace.
@@ -46,11 +48,11 @@ record Skip(String testClass, String reason) {
                         ? skipped.getAttribute("message")
                         : skipped.getTextContent();
         String reason =
-                text.strip()
+                text.replaceFirst("^\\s*(\\S+Exception: )?(Assumption failed: )?", "")
+                        .strip()
                         .lines()
                         .findFirst()
-                        .orElse("no reason is given")
-                        .replaceFirst("^(\\S+Exception: )?(Assumption failed: )?", "");
+                        .orElse("no reason is given");
         if (reason.matches("(System property|not requested).*")) return NOT_REQUESTED;
         if (reason.matches("there is no .*/shared/(cts|continuity|fuzz)\\b.*")) return NO_DATA;
         return reason;
