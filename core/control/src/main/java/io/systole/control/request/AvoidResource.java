@@ -24,11 +24,6 @@ public record AvoidResource(String resource, NodeName host, Optional<Instant> un
     }
 
     @Override
-    public Optional<String> objection(Element document) {
-        return Optional.empty();
-    }
-
-    @Override
     public Progress progress(ClusterView view) {
         if (!view.isSettled(resource)) return new Progress.UnderWay("");
         return ActiveOnHost.hosts(view.document(), resource).contains(host)

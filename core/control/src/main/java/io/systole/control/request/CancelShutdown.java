@@ -2,7 +2,6 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.ClusterShutdown;
-import io.systole.control.edit.CibValues;
 import io.systole.control.view.ClusterView;
 import io.systole.control.workflow.ShutdownSteps;
 import io.systole.model.NameList;
@@ -23,11 +22,6 @@ public record CancelShutdown() implements Request {
     private static Optional<ClusterShutdown> open(Element document, Instant now) {
         return ClusterShutdown.in(document, now)
                 .filter(it -> !(it.phase() instanceof ClusterShutdown.Phase.Cancelled));
-    }
-
-    @Override
-    public Element withReason(Element document, String reason) {
-        return CibValues.withOption(document, CibValues.REASON, reason);
     }
 
     @Override

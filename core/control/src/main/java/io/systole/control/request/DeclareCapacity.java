@@ -149,11 +149,6 @@ public record DeclareCapacity() implements Request {
     }
 
     @Override
-    public Element withReason(Element document, String reason) {
-        return CibValues.withOption(document, CibValues.REASON, reason);
-    }
-
-    @Override
     public Optional<String> objection(Element document) {
         return new Snapshot(document, Instant.EPOCH, _ -> Policy.CONTINUITY)
                         .observe()

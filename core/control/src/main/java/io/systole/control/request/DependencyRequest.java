@@ -2,7 +2,6 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.edit.CibValues;
 import io.systole.control.edit.DependencyGraph;
 import java.util.List;
 import java.util.Optional;
@@ -28,12 +27,6 @@ public sealed interface DependencyRequest extends Request permits Depend, Separa
     @Override
     default Optional<RequestRefusal> refusal(ChangePlan plan) {
         return obstacle(new DependencyGraph(plan.before().cib())).flatMap(RequestRefusal::of);
-    }
-
-    /// Stores the reason in a cluster option. In a resource it would replace the reason for a pin or a stop.
-    @Override
-    default Element withReason(Element document, String reason) {
-        return CibValues.withOption(document, CibValues.REASON, reason);
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.systole.model.Policy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// The request of `systole edit`, which adapts the resource of a VM to its new definition.
 ///
@@ -67,11 +66,6 @@ public record EditVm(
     @Override
     public Element withReason(Element document, String reason) {
         return ResourceSettings.withReason(document, vm, reason);
-    }
-
-    @Override
-    public Optional<String> objection(Element document) {
-        return Optional.empty();
     }
 
     @Override

@@ -27,11 +27,6 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
     }
 
     @Override
-    public Optional<String> objection(Element document) {
-        return Optional.empty();
-    }
-
-    @Override
     public Progress progress(ClusterView view) {
         // If the resource already runs on its host, don't wait for a problem elsewhere.
         boolean isThere =

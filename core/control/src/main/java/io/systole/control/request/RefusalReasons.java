@@ -46,13 +46,8 @@ final class RefusalReasons {
                         .anyMatch(outage -> parts.contains(InstanceName.base(outage.resource())));
         if (isStopped || ActiveOnHost.hosts(plan.before().document(), resource).isEmpty())
             return Optional.empty();
-        var answers =
-                new Answers(
-                        Advisor.of(plan.schedule()).why(resource),
-                        /* whyNots= */ List.of(),
-                        /* choices= */ List.of(),
-                        /* impact= */ Optional.empty(),
-                        OperatorReasonText.of(plan.before()));
+        var whys = Advisor.of(plan.schedule()).why(resource);
+        var answers = Answers.why(whys, List.of(), OperatorReasonText.of(plan.before()));
         return RequestRefusal.of("The cluster would not stop %s.".formatted(resource))
                 .map(it -> new RequestRefusal.Both(it, new RequestRefusal.Explained(answers)));
     }

@@ -79,11 +79,6 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
         return Stream.of("constraints", "tags").flatMap(it -> CibValues.entries(document, it));
     }
 
-    @Override
-    public Element withReason(Element document, String reason) {
-        return CibValues.withOption(document, CibValues.REASON, reason);
-    }
-
     /// If the VM is no longer configured, an earlier `systole remove` has made this change, and only its later steps
     /// remain.
     @Override

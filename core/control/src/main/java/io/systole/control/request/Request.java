@@ -44,11 +44,16 @@ public sealed interface Request
         return List.of();
     }
 
-    /// Records the operator's reason in the changed CIB.
-    Element withReason(Element document, String reason);
+    /// Records the operator's reason in the changed CIB; by default in a cluster option, where it does not replace the reason
+    /// for a pin or a stop.
+    default Element withReason(Element document, String reason) {
+        return CibValues.withOption(document, CibValues.REASON, reason);
+    }
 
     /// Returns a sentence if there is nothing to change, for example because the host is drained already.
-    Optional<String> objection(Element document);
+    default Optional<String> objection(Element document) {
+        return Optional.empty();
+    }
 
     /// Like [#objection(Element)], for a request that may be made with `--force`.
     default Optional<String> objection(Element document, boolean isForced) {

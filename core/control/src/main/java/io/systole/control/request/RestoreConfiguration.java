@@ -26,11 +26,6 @@ public record RestoreConfiguration(String number, Element earlier, Element seen)
     }
 
     @Override
-    public Element withReason(Element document, String reason) {
-        return CibValues.withOption(document, CibValues.REASON, reason);
-    }
-
-    @Override
     public Optional<String> objection(Element document) {
         return CibValues.hasSameConfiguration(
                         document, EarlierConfiguration.restored(document, earlier))

@@ -50,11 +50,6 @@ public record ShutDownCluster(boolean powersOff, Optional<Duration> within) impl
     }
 
     @Override
-    public Element withReason(Element document, String reason) {
-        return CibValues.withOption(document, CibValues.REASON, reason);
-    }
-
-    @Override
     public Optional<String> objection(Element document) {
         return ClusterShutdown.in(document, Instant.EPOCH)
                 .filter(it -> it.isInForce() && within.isEmpty() && (it.powersOff() || !powersOff))

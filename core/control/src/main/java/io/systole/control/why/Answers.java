@@ -32,6 +32,11 @@ public record Answers(
         choices = List.copyOf(choices);
     }
 
+    public static Answers why(
+            List<AdvisedAnswer<Why>> whys, List<NodeChoice> choices, OperatorReasonText words) {
+        return new Answers(whys, List.of(), choices, Optional.empty(), words);
+    }
+
     public static Answers whyNot(Optional<AdvisedAnswer<WhyNot>> answer, OperatorReasonText words) {
         return new Answers(
                 /* whys= */ List.of(),

@@ -8,8 +8,6 @@ import io.systole.scheduler.explain.Why;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Goal;
-import java.util.List;
-import java.util.Optional;
 
 /// Answers `systole why` and `systole why-not` for a resource of a live cluster, by running the scheduler.
 public final class PlacementExplainer {
@@ -24,12 +22,7 @@ public final class PlacementExplainer {
                 advisor.why(resource).stream()
                         .map(it -> withFittingFix(it, advisor, words))
                         .toList();
-        return new Answers(
-                whys,
-                /* whyNots= */ List.of(),
-                plan.explanation().choices(resource),
-                /* impact= */ Optional.empty(),
-                words);
+        return Answers.why(whys, plan.explanation().choices(resource), words);
     }
 
     public static Answers whyNot(Snapshot cluster, String resource, NodeName host) {
