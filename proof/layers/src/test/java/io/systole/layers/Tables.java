@@ -130,7 +130,7 @@ final class Tables {
                             facts      | definition edit report view migration
                             trace      | edit report facts
                             history    | secret edit report view workflow facts trace
-                            replication | definition edit report . migration facts history
+                            replication | definition edit report . migration facts
                             load       | edit report view
                             status     | quorum edit report view workflow .
                             risk       | quorum definition edit report view workflow . migration load status

@@ -1,12 +1,12 @@
 package io.systole.cli.render;
 
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.edit.FollowedDisks;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedDecision.ExplainedChange;
 import io.systole.control.history.ExplainedHistory;
 import io.systole.control.history.FalseAlarm;
-import io.systole.control.history.FollowedDisks;
 import io.systole.control.history.PastResourceChange;
 import io.systole.control.history.PastResourceChange.Result;
 import io.systole.control.output.Columns;

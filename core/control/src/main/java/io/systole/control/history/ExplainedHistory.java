@@ -1,6 +1,7 @@
 package io.systole.control.history;
 
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.edit.FollowedDisks;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.trace.HostEvent;
 import java.util.List;

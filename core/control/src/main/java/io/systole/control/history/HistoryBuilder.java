@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.xml.CibReader;
+import io.systole.control.edit.FollowedDisks;
 import io.systole.control.trace.Downtime;
 import io.systole.control.trace.HostEvent;
 import io.systole.control.trace.PastOperation;

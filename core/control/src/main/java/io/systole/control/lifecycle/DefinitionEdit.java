@@ -11,7 +11,7 @@ import io.systole.control.definition.StateCopy;
 import io.systole.control.definition.StateFormat;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.DefinitionNotes.PendingEdit;
-import io.systole.control.history.FollowedDisks;
+import io.systole.control.edit.FollowedDisks;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.report.VmFinding;
 import io.systole.control.request.EditVm;

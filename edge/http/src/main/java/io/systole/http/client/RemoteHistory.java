@@ -2,12 +2,12 @@ package io.systole.http.client;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.edit.FollowedDisks;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedDecision.ExplainedChange;
 import io.systole.control.history.ExplainedHistory;
 import io.systole.control.history.FalseAlarm;
-import io.systole.control.history.FollowedDisks;
 import io.systole.control.history.PastDecisions;
 import io.systole.control.history.PastResourceChange;
 import io.systole.control.history.PastResourceChange.Manner;

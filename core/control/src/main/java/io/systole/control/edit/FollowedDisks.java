@@ -1,11 +1,9 @@
-package io.systole.control.history;
+package io.systole.control.edit;
 
 import static java.util.stream.Collectors.joining;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OutdatedDisk;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.ResourceSettings;
 import io.systole.model.ForeignText;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -36,7 +34,7 @@ public record FollowedDisks(Instant at, String resource, String change) {
                 .isPresent();
     }
 
-    static List<FollowedDisks> between(Element before, Element after, Instant at) {
+    public static List<FollowedDisks> between(Element before, Element after, Instant at) {
         if (CibValues.hasSameConfiguration(before, after)) return List.of();
         Map<String, String> earlier = noted(before);
         return noted(after).entrySet().stream()
