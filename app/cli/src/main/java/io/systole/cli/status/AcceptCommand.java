@@ -1,5 +1,6 @@
 package io.systole.cli.status;
 
+import io.systole.cib.document.Element;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
@@ -14,6 +15,7 @@ import io.systole.control.risk.RiskKind;
 import io.systole.model.ForeignText;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -27,6 +29,8 @@ public final class AcceptCommand extends ClusterCommand {
     private final Value<String> reason =
             options.named("--reason").text("TEXT", "Why it is intended. `doctor` shows this.");
     private final Flag remove = options.named("--remove").flag("Let the risk count again.");
+    private final Flag plan =
+            options.named("--plan").flag("Show what would happen, and change nothing.");
 
     public AcceptCommand(ClusterAccess access) {
         super(access);
@@ -36,6 +40,7 @@ public final class AcceptCommand extends ClusterCommand {
                 List.of(
                         " 0:done",
                         " 1:refused by the cluster",
+                        "10:with --plan: it would be done",
                         "12:the cluster does not have this risk; with --remove: it is not accepted",
                         "64:invalid usage, or this risk can't be accepted",
                         "69:no cluster answers on this host",
@@ -50,12 +55,28 @@ public final class AcceptCommand extends ClusterCommand {
         if (words.given().isEmpty() && (remove.isGiven() || reason.given().isPresent()))
             throw new Failure(Failure.USAGE, "Name the risk, as `systole doctor --verbose` does.");
         var cluster = connect();
-        if (!words.given().isEmpty()) change(cluster, kind(words.given().getFirst()));
-        var accepted = AcceptedRisks.in(cluster.document()).reasons();
-        if (accepted.isEmpty()) print("No risk is accepted.\n");
-        accepted.forEach((key, why) ->
-                print("Accepted: " + key.replaceFirst("\\.", " ") + " (" + why + ")\n"));
+        if (!words.given().isEmpty()) {
+            UnaryOperator<Element> change = change(cluster, kind(words.given().getFirst()));
+            if (plan.isGiven()) {
+                list(
+                        change.apply(cluster.document()),
+                        "Would be accepted",
+                        "No risk would be accepted.");
+                return ExitCodes.LIVE;
+            }
+            Optional<String> refusal = cluster.change(change).refusal();
+            if (refusal.isPresent())
+                throw new Failure(ExitCodes.FAILED, "Nothing has been changed: " + refusal.get());
+        }
+        list(cluster.document(), "Accepted", "No risk is accepted.");
         return CommandLine.ExitCode.OK;
+    }
+
+    private void list(Element document, String label, String ifNone) {
+        var accepted = AcceptedRisks.in(document).reasons();
+        if (accepted.isEmpty()) print(ifNone + "\n");
+        accepted.forEach((key, why) ->
+                print("%s: %s (%s)\n".formatted(label, key.replaceFirst("\\.", " "), why)));
     }
 
     private static RiskKind kind(String id) {
@@ -70,7 +91,8 @@ public final class AcceptCommand extends ClusterCommand {
         throw new Failure(Failure.USAGE, NameLookup.unknown("risk", id, known.toList()));
     }
 
-    private void change(OperatedCluster cluster, RiskKind kind) throws InterruptedException {
+    private UnaryOperator<Element> change(OperatedCluster cluster, RiskKind kind)
+            throws InterruptedException {
         Optional<String> why = reason.given().map(ForeignText::plain).filter(it -> !it.isBlank());
         if (why.isPresent() == remove.isGiven())
             throw new Failure(Failure.USAGE, "Give either a --reason, or --remove.");
@@ -87,9 +109,6 @@ public final class AcceptCommand extends ClusterCommand {
                                     ? "That is not accepted: see `systole accept`."
                                     : "The cluster does not have that risk now: see `systole doctor --verbose`.")
                             + " Nothing has been changed.");
-        cluster.change(it -> AcceptedRisks.with(it, keys, why))
-                .ifRefused(it -> {
-                    throw new Failure(ExitCodes.FAILED, "Nothing has been changed: " + it + ".");
-                });
+        return it -> AcceptedRisks.with(it, keys, why);
     }
 }

@@ -27,12 +27,9 @@ class AcceptTest extends SimulatedCommands {
 
     @Test
     void aPlanNamesTheDangerThatItAddsButNotThoseThatAreThere() {
-        expect(
-                "avoid domU2 xen1",
-                0,
-                "At risk afterwards: if xen2 were lost, domU2 would stay down.");
+        expect("avoid domU2 xen1", 0, "New danger: if xen2 were lost, domU2 would stay down.");
         type("pin domU1 xen1 --plan");
-        assertFalse(out.contains("At risk"), out);
+        assertFalse(out.contains("New danger"), out);
     }
 
     @Test
@@ -40,6 +37,8 @@ class AcceptTest extends SimulatedCommands {
         type("avoid domU2 xen1");
         expect("doctor", 11, "If intended: systole accept stays-down domU2 --reason TEXT");
         expect("wait", 0, "At risk: if xen2 were lost");
+        expect("accept stays-down --reason GPU --plan", 10, "Would be accepted: stays-down domU2");
+        expect("accept", 0, "No risk is accepted.");
         expect(
                 "accept stays-down domU2 --reason <GPU>&%s",
                 0, "Accepted: stays-down domU2 (<GPU>&%s)");

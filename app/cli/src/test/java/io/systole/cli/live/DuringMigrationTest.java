@@ -16,6 +16,7 @@ import io.systole.control.view.UnfinishedMigrations;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,10 +52,14 @@ class DuringMigrationTest extends SimulatedCommands {
                 Proxy.newProxyInstance(
                         getClass().getClassLoader(),
                         new Class<?>[] {Cluster.class},
-                        (_, method, arguments) ->
-                                method.getName().equals("document")
-                                        ? frozen.orElseGet(cluster::document)
-                                        : method.invoke(cluster, arguments));
+                        (proxy, method, arguments) ->
+                                switch (method.getName()) {
+                                    case "document" -> frozen.orElseGet(cluster::document);
+                                    case "update" ->
+                                            InvocationHandler.invokeDefault(
+                                                    proxy, method, arguments);
+                                    default -> method.invoke(cluster, arguments);
+                                });
     }
 
     /// Both VMs run on xen1, independently. Then domU2 gets a slight preference for xen2, which any command outweighs.

@@ -46,7 +46,7 @@ public record ChangePlanText(ChangePlan plan) {
         if (request instanceof UndrainHosts(var hosts, var isAlone) && !isAlone)
             notes.addAll(DrainForecast.leftElsewhere(plan, hosts));
         notes.addAll(request.notes(plan));
-        plan.addedDangers(request).forEach(it -> notes.add("At risk afterwards: " + it + "."));
+        plan.addedDangers(request).forEach(it -> notes.add("New danger: " + it + "."));
         return notes;
     }
 
