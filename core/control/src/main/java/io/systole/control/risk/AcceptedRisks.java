@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-/// The risks that an administrator has accepted. Each is a cluster option whose value is the
-// reason:
+import java.util.stream.Collectors;
+
+/// The risks that an administrator has accepted. Each is a cluster option whose value is the reason:
 /// `accepted-risk-KIND`, or `accepted-risk-KIND.NAME` for one resource or host.
 ///
 /// @param reasons by key, which is the option's name without its prefix
-import java.util.stream.Collectors;
-
 public record AcceptedRisks(SortedMap<String, String> reasons) {
     private static final String PREFIX = "accepted-risk-";
 

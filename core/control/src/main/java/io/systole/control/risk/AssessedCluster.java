@@ -9,8 +9,6 @@ import io.systole.control.edit.ResourceSettings;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.report.LeftoverDomain;
 import io.systole.control.report.TaskFailure;
-/// What the rules of all [Risk]s read. Whatever costs a run of the scheduler is computed on first
-// use.
 import io.systole.control.status.HostFencing;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.NextStep;
@@ -40,6 +38,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// What the rules of all [Risk]s read. Whatever costs a run of the scheduler is computed on first use.
 final class AssessedCluster {
     /// The largest product of hosts and VMs that `doctor` audits. That takes some seconds.
     private static final int MAX_AUDIT_SIZE = 2000;

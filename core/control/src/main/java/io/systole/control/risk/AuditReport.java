@@ -7,7 +7,6 @@ import java.util.List;
 ///
 /// @param audit  the simulated drains, losses and returns, without the findings that are accepted
 /// @param others the dangers, warnings and accepted risks that `audit` does not have
-
 public record AuditReport(Protection protection, Audit audit, List<Finding> others) {
 
     public List<Finding> dangers() {

@@ -17,11 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-/// Hosts that are full, or that nothing keeps from being overfilled. [HostLoss] has what would not
-// fit after a failure.
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// Hosts that are full, or that nothing keeps from being overfilled. [HostLoss] has what would not fit after a failure.
 sealed interface CapacityRisk extends Risk {
 
     record Overfilled(NodeName host, long excess) implements CapacityRisk {

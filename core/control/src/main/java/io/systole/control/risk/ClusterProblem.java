@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 /// What a [Risk] leaves to an operator when the cluster is idle. `systole wait` lists these.
 ///
 /// @param name of the resource or the host
-
 public record ClusterProblem(Kind kind, String name, String sentence) {
 
     public enum Kind {

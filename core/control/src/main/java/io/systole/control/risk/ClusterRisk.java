@@ -21,7 +21,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// A risk in the mode of the whole cluster, in its scheduler, or in the CIB as a document.
-
 sealed interface ClusterRisk extends Risk {
 
     record NotJoined() implements ClusterRisk {

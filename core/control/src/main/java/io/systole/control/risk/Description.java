@@ -3,14 +3,12 @@ package io.systole.control.risk;
 import io.systole.control.status.NextStep;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
-/// A [Risk] in words, with its fix.
-///
-/// @param what a clause. A warning or suggestion, which is never the verdict of `status`, may have
-// sentences instead
-/// @param why  sentences on why it matters and what helps. If they end with a colon, they lead up
-// to the command
 import java.util.List;
 
+/// A [Risk] in words, with its fix.
+///
+/// @param what a clause. A warning or suggestion, which is never the verdict of `status`, may have sentences instead
+/// @param why  sentences on why it matters and what helps. If they end with a colon, they lead up to the command
 record Description(String what, String why, NextStep next) {
 
     Description(String what, String why) {

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 /// Two hosts without a fencing delay. When the network between them fails, both keep the quorum and may switch each other off.
 ///
 /// @param busy the host with more resources, which should win
-
 record FenceRace(Target busy, Target other) implements Risk {
     private static final String BASE = "pcmk_delay_base";
     private static final String RANDOM = "pcmk_delay_max";

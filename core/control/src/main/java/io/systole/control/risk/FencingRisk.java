@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Fencing that is off, does not work, or is not known to work.
-
 sealed interface FencingRisk extends Risk {
     String CONSEQUENCE =
             "If a host is lost and can't be fenced, its VMs are not started elsewhere.";

@@ -4,6 +4,8 @@ import io.systole.control.status.NextStep;
 import io.systole.model.Commands;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+
 /// A [Risk] as `doctor` and `audit` report it.
 ///
 /// @param subjects the resources or hosts for which it can be accepted one by one
@@ -11,8 +13,6 @@ import java.util.Optional;
 /// @param reason   why it matters, as a sentence
 /// @param next     what fixes it, or reports more
 /// @param accepted the reason for which an administrator has accepted it
-import java.util.stream.Collectors;
-
 public record Finding(
         RiskKind kind,
         List<String> subjects,

@@ -11,8 +11,6 @@ import io.systole.model.NameList;
 import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.Why;
-/// A risk to a guest that its resource agent misses: a second copy, a dead service, or a fault in
-// its definition.
 import io.systole.scheduler.hostfact.StrayGuest;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.util.ArrayList;
@@ -21,6 +19,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+/// A risk to a guest that its resource agent misses: a second copy, a dead service, or a fault in its definition.
 sealed interface GuestRisk extends Risk {
 
     record Stray(StrayGuest guest) implements GuestRisk {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// A harm that the loss of one host would do now. [HostLosses] predicts it.
-
 sealed interface HostLoss extends Risk {
     NodeName host();
 

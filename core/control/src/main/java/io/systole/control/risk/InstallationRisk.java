@@ -21,11 +21,10 @@ import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
-/// A fault in the programs on the hosts: mixed schedulers or versions, or a `systoled` that is
-// missing or failing. If no host
-/// at all has a report, the cluster is saved or simulated, and none is missed.
 import java.util.stream.Stream;
 
+/// A fault in the programs on the hosts: mixed schedulers or versions, or a `systoled` that is missing or failing. If no host
+/// at all has a report, the cluster is saved or simulated, and none is missed.
 sealed interface InstallationRisk extends Risk {
 
     /// Hosts with Pacemaker's own scheduler beside others with Systole's, for example a newly added host.

@@ -11,7 +11,6 @@ import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.report.VmFinding;
-/// Something that prevents or endangers a live migration.
 import io.systole.control.status.NextStep;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ForcedMigrations;
@@ -30,6 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+/// Something that prevents or endangers a live migration.
 sealed interface MigrationRisk extends Risk {
 
     /// A missing `allow-migrate`, unless the VM could not migrate anyway, as on a file system that only one host mounts.

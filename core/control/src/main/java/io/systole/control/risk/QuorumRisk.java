@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 
 /// A quorum that is lost, or an unsuitable reaction to its loss. If SBD has only a watchdog, a host without quorum resets,
 /// whatever `no-quorum-policy` says.
-
 sealed interface QuorumRisk extends Risk {
 
     private static String policyOf(AssessedCluster cluster) {

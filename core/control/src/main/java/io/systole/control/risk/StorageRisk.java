@@ -5,14 +5,13 @@ import io.systole.control.status.PlacedResource;
 import io.systole.model.NameList;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-/// Storage that does not answer, has only one current copy, or endangers all hosts although no VM
-// needs it.
 import io.systole.scheduler.storage.Replication;
 import io.systole.scheduler.storage.StorageOutage;
 import io.systole.simulator.remedy.RemedyFactory;
 import java.util.List;
 import java.util.stream.Stream;
 
+/// Storage that does not answer, has only one current copy, or endangers all hosts although no VM needs it.
 sealed interface StorageRisk extends Risk {
 
     record Away(StorageOutage outage) implements StorageRisk {

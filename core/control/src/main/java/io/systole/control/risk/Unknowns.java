@@ -2,7 +2,6 @@ package io.systole.control.risk;
 
 import io.systole.control.migration.PrecheckPolicy;
 import io.systole.control.quorum.Votes;
-/// Lists the checks that could not be made for the verdict "Protected", as clauses.
 import io.systole.control.report.MissedPrecheck;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.status.PlacedResource;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
+/// Lists the checks that could not be made for the verdict "Protected", as clauses.
 final class Unknowns {
     private Unknowns() {}
 

@@ -9,13 +9,13 @@ import io.systole.model.LenientParser;
 import io.systole.model.NameList;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-/// A setting of VM resources that may cost a restart.
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+/// A setting of VM resources that may cost a restart.
 sealed interface VmSettingRisk extends Risk {
 
     /// Describes a risk of several VMs, with the fix for the first.
