@@ -1,5 +1,6 @@
 package io.systole.control.lifecycle;
 
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.definition.DeviceChange;
@@ -106,6 +107,7 @@ final class DefinitionEdit {
                         .flatMap(it -> DomainComparison.between(definition, it).stream())
                         .filter(it ->
                                 it.isOfImage()
+                                        && !isNotedAsUsed(it.asOutdatedDisk())
                                         && FollowedDisks.isLatest(
                                                 hosts.cluster.document(),
                                                 vm.id(),
@@ -117,6 +119,13 @@ final class DefinitionEdit {
                             "The new definition names %s, but since a snapshot or a pivot %s writes to %s, and its next start would lose that data. Begin with the current definition (systole edit %2$s), or add --force."
                                     .formatted(it.defined(), vm.id(), it.used()));
                 });
+    }
+
+    /// Whether the CIB notes that the guest has returned to the image which the new definition names, as after a block commit.
+    private boolean isNotedAsUsed(OutdatedDisk edited) {
+        return vm.notes().outdatedDisks().stream()
+                .anyMatch(it ->
+                        it.target().equals(edited.target()) && it.used().equals(edited.defined()));
     }
 
     /// Returns the change for `--from-guest`. The definition adopts the devices of the running guest, and any changes made to
