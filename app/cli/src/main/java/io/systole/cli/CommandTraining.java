@@ -2,9 +2,9 @@ package io.systole.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.control.output.AnsiColors;
-import io.systole.control.output.Query;
-import io.systole.control.text.Display;
+import io.systole.control.text.format.Display;
+import io.systole.control.text.output.AnsiColors;
+import io.systole.control.text.output.Query;
 import io.systole.http.client.LocalServer;
 import io.systole.http.client.OutputRequest;
 import io.systole.pacemaker.live.ConnectionTraining;

@@ -15,7 +15,7 @@ import io.systole.cli.review.ReviewCommand;
 import io.systole.cli.scheduler.SchedulerCommand;
 import io.systole.cli.simulate.AuditCommand;
 import io.systole.cli.simulate.Simulate;
-import io.systole.control.text.CommandAliases;
+import io.systole.control.text.format.CommandAliases;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.SystoleVersion;
 import java.nio.file.Path;

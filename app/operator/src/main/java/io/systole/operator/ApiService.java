@@ -1,6 +1,6 @@
 package io.systole.operator;
 
-import io.systole.control.report.TaskStatus;
+import io.systole.control.cluster.report.TaskStatus;
 import io.systole.http.ApiServer;
 import io.systole.http.Listener;
 import io.systole.http.ServedCluster;

@@ -2,8 +2,8 @@ package io.systole.operator;
 
 import static io.systole.operator.PeriodicTask.startThread;
 
-import io.systole.control.history.CibUpdate;
-import io.systole.control.history.LossDelay;
+import io.systole.control.past.history.CibUpdate;
+import io.systole.control.past.history.LossDelay;
 import io.systole.host.protocol.RootHelper;
 import io.systole.http.ServedCluster;
 import io.systole.model.NodeName;

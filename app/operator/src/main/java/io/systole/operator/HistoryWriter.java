@@ -1,8 +1,8 @@
 package io.systole.operator;
 
-import io.systole.control.edit.CibValues;
-import io.systole.control.history.CibUpdate;
-import io.systole.control.report.TaskStatus;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.report.TaskStatus;
+import io.systole.control.past.history.CibUpdate;
 import io.systole.pacemaker.journal.Journal;
 import io.systole.pacemaker.live.FailingTasks;
 import java.io.IOException;

@@ -1,15 +1,15 @@
 package io.systole.operator;
 
 import io.systole.control.Cluster;
-import io.systole.control.edit.CibValues;
-import io.systole.control.migration.PastMigrations;
-import io.systole.control.migration.PrecheckResult;
-import io.systole.control.replication.CopyRepairer;
-import io.systole.control.replication.GuestFollower;
-import io.systole.control.report.HostSignals;
-import io.systole.control.report.TaskFailure;
-import io.systole.control.report.TaskStatus;
-import io.systole.control.view.Snapshot;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.report.HostSignals;
+import io.systole.control.cluster.report.TaskFailure;
+import io.systole.control.cluster.report.TaskStatus;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.guest.migration.PastMigrations;
+import io.systole.control.guest.migration.PrecheckResult;
+import io.systole.control.guest.replication.CopyRepairer;
+import io.systole.control.guest.replication.GuestFollower;
 import io.systole.host.definition.HelperDefinitions;
 import io.systole.host.facts.CapabilityReporter;
 import io.systole.host.facts.FactReporter;

@@ -1,6 +1,6 @@
 package io.systole.operator;
 
-import io.systole.control.access.UserRole;
+import io.systole.control.cluster.access.UserRole;
 import io.systole.http.Authenticator;
 import io.systole.operator.peer.Peer;
 import java.util.Optional;

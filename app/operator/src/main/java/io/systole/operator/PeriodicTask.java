@@ -1,6 +1,6 @@
 package io.systole.operator;
 
-import io.systole.control.report.TaskStatus;
+import io.systole.control.cluster.report.TaskStatus;
 import io.systole.pacemaker.tools.HostSlowness;
 import java.time.Duration;
 import java.util.Collections;

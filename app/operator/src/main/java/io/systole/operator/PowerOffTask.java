@@ -1,10 +1,10 @@
 package io.systole.operator;
 
 import io.systole.cib.status.ClusterShutdown;
-import io.systole.control.edit.CibValues;
-import io.systole.control.report.TaskStatus;
-import io.systole.control.view.Snapshot;
-import io.systole.control.workflow.ShutdownSteps;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.report.TaskStatus;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.workflow.ShutdownSteps;
 import io.systole.host.protocol.HelperRequest;
 import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;

@@ -1,7 +1,7 @@
 package io.systole.operator;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;

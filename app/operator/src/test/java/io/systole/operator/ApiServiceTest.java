@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.history.JournalEntry;
-import io.systole.control.history.PastCibs;
+import io.systole.control.past.history.JournalEntry;
+import io.systole.control.past.history.PastCibs;
 import io.systole.http.ServedCluster;
 import io.systole.model.Policy;
 import io.systole.operator.certificate.TestCertificates;

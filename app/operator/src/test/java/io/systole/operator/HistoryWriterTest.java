@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.history.CibUpdate;
+import io.systole.control.past.history.CibUpdate;
 import io.systole.pacemaker.journal.Journal;
 import io.systole.pacemaker.journal.JournalReader;
 import io.systole.pacemaker.live.FailingTasks;

@@ -3,7 +3,7 @@ package io.systole.operator;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.history.CibUpdate;
+import io.systole.control.past.history.CibUpdate;
 import io.systole.operator.peer.Peers;
 import io.systole.pacemaker.journal.Journal;
 import io.systole.pacemaker.tools.PacemakerTools;

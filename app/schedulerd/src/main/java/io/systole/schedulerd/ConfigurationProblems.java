@@ -4,7 +4,7 @@ import io.systole.cib.Problem;
 import io.systole.cib.document.Element;
 import io.systole.cib.validation.CibValidator;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.edit.CibValues;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.pacemaker.archive.InputSeries;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.systole.schedulerd;
 
-import io.systole.control.report.SchedulerNotice;
+import io.systole.control.cluster.report.SchedulerNotice;
 import io.systole.pacemaker.archive.InputSeries;
 import io.systole.scheduler.observe.UnconfirmedFailureState;
 import io.systole.scheduler.outage.HeldResource;

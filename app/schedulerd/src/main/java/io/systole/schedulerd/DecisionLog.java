@@ -1,6 +1,6 @@
 package io.systole.schedulerd;
 
-import io.systole.control.report.SchedulerNotice;
+import io.systole.control.cluster.report.SchedulerNotice;
 import io.systole.pacemaker.archive.InputArchive;
 import io.systole.pacemaker.archive.InputArchive.Slot;
 import io.systole.pacemaker.wire.SchedulerRequest;

@@ -1,9 +1,9 @@
 package io.systole.schedulerd;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
-import io.systole.control.report.SchedulerNotice;
-import io.systole.control.trace.PresentNames;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.report.SchedulerNotice;
+import io.systole.control.past.trace.PresentNames;
 import io.systole.pacemaker.tools.NodeAttributes;
 import io.systole.scheduler.observe.UnconfirmedFailureState;
 import io.systole.scheduler.outage.HeldResource;

@@ -1,7 +1,7 @@
 package io.systole.schedulerd;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.Interval;
 import io.systole.pacemaker.tools.NodeAttributes;
 import io.systole.pacemaker.tools.PacemakerTools;

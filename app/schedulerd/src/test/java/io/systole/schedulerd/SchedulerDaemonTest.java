@@ -10,7 +10,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
-import io.systole.control.edit.NodeWriteLog;
+import io.systole.control.cluster.edit.NodeWriteLog;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.scheduler.LiveScheduler;

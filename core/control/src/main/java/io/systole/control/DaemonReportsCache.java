@@ -1,15 +1,15 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
-import io.systole.control.quorum.Votes;
-import io.systole.control.report.DaemonReports;
-import io.systole.control.report.ReportAttributes;
-import io.systole.control.report.Reported;
-import io.systole.control.report.RunCommandState;
-import io.systole.control.report.TaskFailure;
-import io.systole.control.workflow.MaintenanceRun;
-import io.systole.control.workflow.RunOptions;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.quorum.Votes;
+import io.systole.control.cluster.report.DaemonReports;
+import io.systole.control.cluster.report.ReportAttributes;
+import io.systole.control.cluster.report.Reported;
+import io.systole.control.cluster.report.RunCommandState;
+import io.systole.control.cluster.report.TaskFailure;
+import io.systole.control.cluster.workflow.MaintenanceRun;
+import io.systole.control.cluster.workflow.RunOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
-import io.systole.control.report.FenceAction;
-import io.systole.control.report.PastFencing;
-import io.systole.control.report.Reported;
-import io.systole.control.view.FenceDevices;
+import io.systole.control.cluster.report.FenceAction;
+import io.systole.control.cluster.report.PastFencing;
+import io.systole.control.cluster.report.Reported;
+import io.systole.control.cluster.view.FenceDevices;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.util.List;

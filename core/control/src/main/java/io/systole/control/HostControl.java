@@ -1,10 +1,10 @@
 package io.systole.control;
 
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.definition.DomainHosts;
-import io.systole.control.report.Reported;
-import io.systole.control.report.RunCommandState;
-import io.systole.control.workflow.ServiceCheck;
+import io.systole.control.cluster.report.Reported;
+import io.systole.control.cluster.report.RunCommandState;
+import io.systole.control.cluster.workflow.ServiceCheck;
+import io.systole.control.guest.definition.DomainHosts;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.List;

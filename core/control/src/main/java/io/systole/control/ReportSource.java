@@ -1,11 +1,11 @@
 package io.systole.control;
 
-import io.systole.control.quorum.Votes;
-import io.systole.control.report.DaemonReports;
-import io.systole.control.report.HostPrechecks;
-import io.systole.control.report.LeftoverDomain;
-import io.systole.control.report.MigrationProgress;
-import io.systole.control.report.Reported;
+import io.systole.control.cluster.quorum.Votes;
+import io.systole.control.cluster.report.DaemonReports;
+import io.systole.control.cluster.report.HostPrechecks;
+import io.systole.control.cluster.report.LeftoverDomain;
+import io.systole.control.cluster.report.MigrationProgress;
+import io.systole.control.cluster.report.Reported;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.systole.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.control.output.Columns;
+import io.systole.control.text.output.Columns;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

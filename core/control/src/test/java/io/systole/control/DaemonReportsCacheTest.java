@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.systole.cib.document.Element;
-import io.systole.control.quorum.Votes;
-import io.systole.control.report.DaemonReports;
-import io.systole.control.report.HostPrechecks;
-import io.systole.control.report.ReportAttributes;
-import io.systole.control.report.Reported;
+import io.systole.control.cluster.quorum.Votes;
+import io.systole.control.cluster.report.DaemonReports;
+import io.systole.control.cluster.report.HostPrechecks;
+import io.systole.control.cluster.report.ReportAttributes;
+import io.systole.control.cluster.report.Reported;
 import io.systole.model.NodeName;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

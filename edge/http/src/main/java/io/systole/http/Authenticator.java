@@ -1,6 +1,6 @@
 package io.systole.http;
 
-import io.systole.control.access.UserRole;
+import io.systole.control.cluster.access.UserRole;
 import io.systole.http.api.User;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.systole.http;
 
 import io.javalin.http.Context;
-import io.systole.control.access.UserRole;
+import io.systole.control.cluster.access.UserRole;
 import io.systole.http.api.Refusal;
 import io.systole.http.api.User;
 import io.systole.http.api.Users;

@@ -1,7 +1,7 @@
 package io.systole.http;
 
 import io.systole.control.Cluster;
-import io.systole.control.history.PastCibs;
+import io.systole.control.past.history.PastCibs;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.InstantSource;

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.Drain;
-import io.systole.control.edit.ResourceSettings;
-import io.systole.control.report.HostPrechecks;
-import io.systole.control.workflow.MaintenanceRun;
-import io.systole.control.workflow.RunOptions;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.Drain;
+import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.report.HostPrechecks;
+import io.systole.control.cluster.workflow.MaintenanceRun;
+import io.systole.control.cluster.workflow.RunOptions;
 import io.systole.model.NodeName;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;

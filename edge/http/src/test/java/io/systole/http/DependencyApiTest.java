@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
+import io.systole.control.cluster.edit.CibValues;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.Drain;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.Drain;
 import io.systole.model.NodeName;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.ResourceSettings;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.function.UnaryOperator;

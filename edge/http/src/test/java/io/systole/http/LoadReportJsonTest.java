@@ -2,7 +2,7 @@ package io.systole.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.control.report.LoadReport;
+import io.systole.control.cluster.report.LoadReport;
 import io.systole.http.json.Json;
 import io.systole.http.json.RecordReader;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
-import io.systole.control.history.ExplainedDecision;
-import io.systole.control.secret.Disclosure;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.secret.Disclosure;
+import io.systole.control.past.history.ExplainedDecision;
 import io.systole.http.client.RemoteCluster;
 import io.systole.http.client.RemoteServer;
 import java.net.URI;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
-import io.systole.control.access.UserRole;
+import io.systole.control.cluster.access.UserRole;
 import io.systole.http.json.JsonReader;
 import io.systole.http.json.MalformedJson;
 import io.systole.model.NodeName;

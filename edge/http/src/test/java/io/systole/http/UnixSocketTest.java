@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.access.UserRole;
-import io.systole.control.execution.ClusterTime;
-import io.systole.control.execution.OperatedCluster;
-import io.systole.control.output.AnsiColors;
-import io.systole.control.output.Query;
-import io.systole.control.text.Display;
+import io.systole.control.cluster.access.UserRole;
+import io.systole.control.request.execution.ClusterTime;
+import io.systole.control.request.execution.OperatedCluster;
+import io.systole.control.text.format.Display;
+import io.systole.control.text.output.AnsiColors;
+import io.systole.control.text.output.Query;
 import io.systole.http.client.LocalServer;
 import io.systole.http.client.OutputRequest;
 import io.systole.model.Policy;

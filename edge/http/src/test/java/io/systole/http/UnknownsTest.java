@@ -3,11 +3,11 @@ package io.systole.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.patch.CibVersion;
-import io.systole.control.report.LoadReport;
-import io.systole.control.report.LoadReport.Amount;
-import io.systole.control.report.ReportAttributes;
-import io.systole.control.report.Reported;
-import io.systole.control.report.TaskFailure;
+import io.systole.control.cluster.report.LoadReport;
+import io.systole.control.cluster.report.LoadReport.Amount;
+import io.systole.control.cluster.report.ReportAttributes;
+import io.systole.control.cluster.report.Reported;
+import io.systole.control.cluster.report.TaskFailure;
 import io.systole.http.client.RemoteCluster;
 import io.systole.http.client.RemoteServer;
 import io.systole.model.NodeName;

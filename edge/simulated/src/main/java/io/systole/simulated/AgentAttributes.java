@@ -2,8 +2,8 @@ package io.systole.simulated;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.MemoryReport;
-import io.systole.control.edit.CibValues;
-import io.systole.control.report.HostPlatform;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.report.HostPlatform;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.simulator.NodeStateEditor;

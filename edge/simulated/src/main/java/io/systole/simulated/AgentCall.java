@@ -1,6 +1,6 @@
 package io.systole.simulated;
 
-import io.systole.control.workflow.ServiceCheck;
+import io.systole.control.cluster.workflow.ServiceCheck;
 import io.systole.model.AgentName;
 import io.systole.model.GuestCapability;
 import io.systole.model.GuestKind;

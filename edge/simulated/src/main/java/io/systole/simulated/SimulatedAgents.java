@@ -1,12 +1,12 @@
 package io.systole.simulated;
 
 import io.systole.cib.status.DiskJob;
-import io.systole.control.definition.Definition;
-import io.systole.control.facts.DefinitionPrecheck;
-import io.systole.control.facts.HostFiles;
-import io.systole.control.migration.Hypervisor;
-import io.systole.control.migration.PrecheckResult;
-import io.systole.control.report.VmFinding;
+import io.systole.control.cluster.report.VmFinding;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.facts.DefinitionPrecheck;
+import io.systole.control.guest.facts.HostFiles;
+import io.systole.control.guest.migration.Hypervisor;
+import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.model.ExitCode;
 import io.systole.model.GuestCapability;
 import io.systole.model.NodeName;

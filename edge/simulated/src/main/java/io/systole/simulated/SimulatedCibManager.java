@@ -3,7 +3,7 @@ package io.systole.simulated;
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.ResourceHistory;
-import io.systole.control.edit.CibValues;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.simulator.NodeStateEditor;

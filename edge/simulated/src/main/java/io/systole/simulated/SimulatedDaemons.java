@@ -1,13 +1,13 @@
 package io.systole.simulated;
 
 import io.systole.cib.document.Element;
-import io.systole.control.migration.MigrationSupervisor;
-import io.systole.control.migration.PrecheckPolicy;
-import io.systole.control.migration.PrecheckResult;
-import io.systole.control.migration.VmFindings;
-import io.systole.control.report.HostPrechecks;
-import io.systole.control.view.Snapshot;
-import io.systole.control.workflow.ShutdownSteps;
+import io.systole.control.cluster.report.HostPrechecks;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.workflow.ShutdownSteps;
+import io.systole.control.guest.migration.MigrationSupervisor;
+import io.systole.control.guest.migration.PrecheckPolicy;
+import io.systole.control.guest.migration.PrecheckResult;
+import io.systole.control.guest.migration.VmFindings;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.systole.simulated;
 
-import io.systole.control.report.MigrationProgress;
+import io.systole.control.cluster.report.MigrationProgress;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.GuestCapability;

@@ -1,7 +1,7 @@
 package io.systole.simulated;
 
-import io.systole.control.migration.Hypervisor;
-import io.systole.control.report.MigrationProgress;
+import io.systole.control.cluster.report.MigrationProgress;
+import io.systole.control.guest.migration.Hypervisor;
 import io.systole.model.GuestCapability;
 import java.time.Duration;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.systole.simulated;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
-import io.systole.control.report.LoadReport;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.report.LoadReport;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.systole.simulated;
 
-import io.systole.control.edit.CibValues;
-import io.systole.control.quorum.Votes;
-import io.systole.control.report.FenceAction;
-import io.systole.control.report.PastFencing;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.quorum.Votes;
+import io.systole.control.cluster.report.FenceAction;
+import io.systole.control.cluster.report.PastFencing;
 import io.systole.model.NodeName;
 import io.systole.simulator.NodeStateEditor;
 import java.time.Duration;

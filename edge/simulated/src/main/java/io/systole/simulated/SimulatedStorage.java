@@ -1,7 +1,7 @@
 package io.systole.simulated;
 
 import io.systole.cib.xml.CibReader;
-import io.systole.control.edit.DependencyGraph;
+import io.systole.control.cluster.edit.DependencyGraph;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import java.time.Duration;

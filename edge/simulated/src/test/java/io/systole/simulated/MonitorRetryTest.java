@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import io.systole.control.edit.ActiveOnHost;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.Drain;
-import io.systole.control.edit.ResourceSettings;
-import io.systole.control.view.ClusterView;
+import io.systole.control.cluster.edit.ActiveOnHost;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.Drain;
+import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.view.ClusterView;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.edit.PlacementPin;
-import io.systole.control.view.ClusterView;
-import io.systole.control.workflow.PendingChanges;
+import io.systole.control.cluster.edit.PlacementPin;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.workflow.PendingChanges;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.Drain;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.Drain;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.pacemaker.libbz2.Bzip2;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
-import io.systole.control.migration.PastMigrations;
-import io.systole.control.report.HostPrechecks;
-import io.systole.control.report.TaskStatus;
-import io.systole.control.view.Snapshot;
+import io.systole.control.cluster.report.HostPrechecks;
+import io.systole.control.cluster.report.TaskStatus;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.guest.migration.PastMigrations;
 import io.systole.host.facts.FactReporter;
 import io.systole.host.helper.HelperService;
 import io.systole.host.precheck.PrecheckRunner;

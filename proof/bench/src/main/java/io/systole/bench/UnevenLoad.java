@@ -1,10 +1,10 @@
 package io.systole.bench;
 
 import io.systole.cib.document.Element;
-import io.systole.control.report.DaemonReports;
-import io.systole.control.report.LoadReport;
-import io.systole.control.report.ReportAttributes;
-import io.systole.control.view.Snapshot;
+import io.systole.control.cluster.report.DaemonReports;
+import io.systole.control.cluster.report.LoadReport;
+import io.systole.control.cluster.report.ReportAttributes;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.observe.PrimitiveState;

@@ -2,10 +2,10 @@ package io.systole.bench;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.balance.BalancePlan;
-import io.systole.control.edit.CibValues;
-import io.systole.control.view.ClusterView;
-import io.systole.control.view.Snapshot;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.request.balance.BalancePlan;
 import io.systole.scheduler.explain.Outcome;
 import io.systole.simulator.SimulationRequest.Depth;
 import io.systole.simulator.remedy.Advisor;

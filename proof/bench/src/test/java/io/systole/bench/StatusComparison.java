@@ -2,8 +2,8 @@ package io.systole.bench;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
-import io.systole.control.edit.CibValues;
-import io.systole.control.view.Snapshot;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.workflow.MaintenanceRun;
+import io.systole.control.cluster.workflow.MaintenanceRun;
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.RealHosts;

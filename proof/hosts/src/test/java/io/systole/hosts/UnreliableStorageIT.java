@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.definition.StateCopy;
+import io.systole.control.guest.definition.StateCopy;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.domain.DomainCluster;
 import io.systole.hosts.domain.WritingGuest;

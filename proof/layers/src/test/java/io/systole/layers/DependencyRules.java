@@ -240,7 +240,7 @@ record DependencyRules(String root) {
     }
 
     /// The package of a class within its module; a dot for the front package. Subpackages count as their parent
-    /// (`scheduler.operation.clone` is still `operation`).
+    /// (`scheduler.operation.clone` is still `operation`), except in the groups of `control`.
     private String packageOf(String module, JavaClass it) {
         String front = root + "." + module;
         String name = it.getPackageName();
@@ -248,6 +248,12 @@ record DependencyRules(String root) {
         if (!name.startsWith(front + ".")) return "";
         String below = name.substring(front.length() + 1);
         int dot = below.indexOf('.');
+        if (module.equals("control")) {
+            // A group has no class of its own, apart from its description.
+            if (Tables.CONTROL_GROUPS.contains(below) && it.getName().endsWith(".package-info"))
+                return ".";
+            dot = below.indexOf('.', dot + 1);
+        }
         return dot < 0 ? below : below.substring(0, dot);
     }
 }

@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -73,6 +74,25 @@ class LayersTest {
                         "in table %s, row %s".formatted(table.heading(), row.name()));
             }
         }
+    }
+
+    /// As a row uses only rows above it, this keeps each group from using a later one.
+    @Test
+    void theRowsOfControlAreInTheOrderOfTheirGroups() {
+        Table control =
+                Tables.ordered().stream()
+                        .filter(it -> it.heading().equals("control"))
+                        .findFirst()
+                        .orElseThrow();
+        var groups = new ArrayList<String>();
+        for (String name : control.names()) {
+            String group = name.split("\\.", 2)[0];
+            if (!group.isEmpty() && (groups.isEmpty() || !groups.getLast().equals(group)))
+                groups.add(group);
+        }
+        assertEquals(Tables.CONTROL_GROUPS, groups);
+        for (Table.Row row : control.rows().subList(0, control.names().indexOf(".")))
+            assertFalse(row.mayUse().contains("."), row.name() + " uses the front package");
     }
 
     private static DynamicTest test(ArchRule rule) {

@@ -81,6 +81,10 @@ final class Tables {
                     .            | *
                     """);
 
+    /// The groups of packages in `control`. Each uses only those before it.
+    static final List<String> CONTROL_GROUPS =
+            List.of("cluster", "guest", "past", "assessment", "request", "text");
+
     /// The other modules with several packages. A dot is the front package.
     ///
     /// In `cib` the lowest package is the document as written; the packages above interpret it.
@@ -115,36 +119,36 @@ final class Tables {
                     Table.of(
                             "control",
                             """
-                            secret     |
-                            quorum     |
-                            definition |
-                            edit       | secret
-                            report     | quorum edit
-                            view       | quorum edit report
-                            workflow   | secret quorum edit report view
-                            .          | quorum definition edit report view workflow
-                            access     | edit
-                            why        | report view
-                            xen        | edit report view
-                            migration  | edit report view
-                            facts      | definition edit report view migration
-                            trace      | edit report facts
-                            history    | secret edit report view workflow facts trace
-                            replication | definition edit report . migration facts
-                            load       | edit report view
-                            status     | quorum edit report view workflow .
-                            risk       | quorum definition edit report view workflow . migration load status
-                            vm         | definition edit report view migration
-                            request    | quorum definition edit report view workflow migration why vm risk
-                            plan       | edit view workflow request
-                            execution  | quorum edit report view workflow . history risk request plan
-                            lifecycle  | definition edit report view . migration history vm request execution
-                            comparison |
-                            review     | edit view trace history
-                            balance    | edit report view workflow load risk request
-                            text       | quorum edit report view workflow why status
-                            preview    | quorum edit report view workflow text migration status risk request plan balance
-                            output     | quorum edit report view workflow . text history load status risk why request execution
+                            cluster.secret    |
+                            cluster.quorum    |
+                            cluster.edit      | cluster.secret
+                            cluster.report    | cluster.quorum cluster.edit
+                            cluster.view      | cluster.quorum cluster.edit cluster.report
+                            cluster.workflow  | cluster.secret cluster.quorum cluster.edit cluster.report cluster.view
+                            cluster.access    | cluster.edit
+                            cluster.load      | cluster.edit cluster.report cluster.view
+                            guest.definition  |
+                            .                 | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow guest.definition
+                            guest.xen         | cluster.edit cluster.report cluster.view
+                            guest.migration   | cluster.edit cluster.report cluster.view
+                            guest.facts       | cluster.edit cluster.report cluster.view guest.definition guest.migration
+                            guest.replication | cluster.edit cluster.report guest.definition . guest.migration guest.facts
+                            guest.vm          | cluster.edit cluster.report cluster.view guest.definition guest.migration
+                            past.trace        | cluster.edit cluster.report guest.facts
+                            past.history      | cluster.secret cluster.edit cluster.report cluster.view cluster.workflow guest.facts past.trace
+                            past.comparison   |
+                            past.review       | cluster.edit cluster.view past.trace past.history
+                            assessment.why    | cluster.report cluster.view
+                            assessment.status | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow .
+                            assessment.risk   | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow cluster.load guest.definition . guest.migration assessment.status
+                            request.change    | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow guest.definition guest.migration guest.vm assessment.why assessment.risk
+                            request.plan      | cluster.edit cluster.view cluster.workflow request.change
+                            request.execution | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow . past.history assessment.risk request.change request.plan
+                            request.lifecycle | cluster.edit cluster.report cluster.view guest.definition . guest.migration guest.vm past.history request.change request.execution
+                            request.balance   | cluster.edit cluster.report cluster.view cluster.workflow cluster.load assessment.risk request.change
+                            text.format       | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow assessment.why assessment.status
+                            text.preview      | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow guest.migration assessment.status assessment.risk request.change request.plan request.balance text.format
+                            text.output       | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow cluster.load . past.history assessment.why assessment.status assessment.risk request.change request.execution text.format
                             """),
                     Table.of(
                             "pacemaker",
@@ -227,7 +231,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . transfer migrationhistory hostfact service observe verification explain outage storage
                     simulator  | . remedy audit
-                    control    | . secret quorum definition edit report view workflow access text xen migration facts trace history replication load status why vm request plan execution lifecycle comparison review risk balance preview output
+                    control    | cluster.secret cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow cluster.access cluster.load guest.definition . guest.xen guest.migration guest.facts guest.replication guest.vm past.trace past.history past.comparison past.review assessment.why assessment.status assessment.risk request.change request.plan request.execution request.lifecycle request.balance text.format text.preview text.output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch live journal
                     host       | files protocol ssh helper facts definition precheck load migration

@@ -1,12 +1,12 @@
 package io.systole.random;
 
 import io.systole.cib.Cib;
-import io.systole.control.risk.Assessment;
-import io.systole.control.risk.ClusterStatus;
-import io.systole.control.risk.Finding;
-import io.systole.control.risk.Protection;
-import io.systole.control.view.ClusterView;
-import io.systole.control.view.Snapshot;
+import io.systole.control.assessment.risk.Assessment;
+import io.systole.control.assessment.risk.ClusterStatus;
+import io.systole.control.assessment.risk.Finding;
+import io.systole.control.assessment.risk.Protection;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.systole.control.ClusterReply;
 import io.systole.control.Fencer;
-import io.systole.control.report.FenceAction;
-import io.systole.control.report.PastFencing;
-import io.systole.control.report.Reported;
-import io.systole.control.risk.Protection;
-import io.systole.control.view.Snapshot;
+import io.systole.control.assessment.risk.Protection;
+import io.systole.control.cluster.report.FenceAction;
+import io.systole.control.cluster.report.PastFencing;
+import io.systole.control.cluster.report.Reported;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.systole.control.why.Answers;
+import io.systole.control.assessment.why.Answers;
 import io.systole.simulator.remedy.Change;
 import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Goal;

@@ -3,7 +3,7 @@ package io.systole.scenarios;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.systole.control.text.WhyText;
+import io.systole.control.text.format.WhyText;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import io.systole.control.text.Display;
-import io.systole.control.text.ImpactText;
+import io.systole.control.text.format.Display;
+import io.systole.control.text.format.ImpactText;
 import io.systole.model.Policy;
 import io.systole.model.Tool;
 import io.systole.simulator.Simulation;

@@ -2,9 +2,9 @@ package io.systole.scenarios;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import io.systole.control.view.Snapshot;
-import io.systole.control.why.Answers;
-import io.systole.control.why.PlacementExplainer;
+import io.systole.control.assessment.why.Answers;
+import io.systole.control.assessment.why.PlacementExplainer;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;

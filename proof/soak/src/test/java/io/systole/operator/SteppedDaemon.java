@@ -1,7 +1,7 @@
 package io.systole.operator;
 
 import io.systole.control.Cluster;
-import io.systole.control.history.CibUpdate;
+import io.systole.control.past.history.CibUpdate;
 import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.live.FailingTasks;

@@ -3,7 +3,7 @@ package io.systole.soak;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.access.UserRole;
+import io.systole.control.cluster.access.UserRole;
 import io.systole.http.Authenticator;
 import java.io.IOException;
 import java.net.URI;

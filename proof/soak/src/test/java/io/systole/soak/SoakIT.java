@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.patch.CibVersion;
 import io.systole.control.Cluster;
-import io.systole.control.edit.Drain;
+import io.systole.control.cluster.edit.Drain;
 import io.systole.host.helper.HelperService;
 import io.systole.host.ssh.SshHosts;
 import io.systole.http.ApiServer;

@@ -1,9 +1,9 @@
 package io.systole.cli.access;
 
 import io.systole.cib.document.Element;
-import io.systole.control.execution.OperatedCluster;
-import io.systole.control.report.PastFencing;
-import io.systole.control.report.Reported;
+import io.systole.control.cluster.report.PastFencing;
+import io.systole.control.cluster.report.Reported;
+import io.systole.control.request.execution.OperatedCluster;
 import io.systole.http.client.OutputRequest;
 import io.systole.model.NodeName;
 import java.util.List;

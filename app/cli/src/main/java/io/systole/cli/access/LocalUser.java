@@ -2,8 +2,8 @@ package io.systole.cli.access;
 
 import io.systole.cib.document.Element;
 import io.systole.cli.command.Failure;
-import io.systole.control.access.AccessRights;
-import io.systole.control.access.UserRole;
+import io.systole.control.cluster.access.AccessRights;
+import io.systole.control.cluster.access.UserRole;
 import io.systole.http.client.LocalServer;
 import io.systole.pacemaker.tools.HostGroups;
 import io.systole.pacemaker.tools.PacemakerTools;

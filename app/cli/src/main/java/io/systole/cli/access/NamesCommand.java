@@ -2,8 +2,8 @@ package io.systole.cli.access;
 
 import io.systole.cli.command.Command;
 import io.systole.cli.command.Options.Value;
-import io.systole.control.output.Query.KnownNames;
-import io.systole.control.output.Query.KnownNames.Kind;
+import io.systole.control.text.output.Query.KnownNames;
+import io.systole.control.text.output.Query.KnownNames.Kind;
 import picocli.CommandLine;
 
 /// `systole __names`: prints the names of hosts and VMs, one per line, for shell completion.

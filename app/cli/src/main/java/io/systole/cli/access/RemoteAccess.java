@@ -2,7 +2,7 @@ package io.systole.cli.access;
 
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Terminal;
-import io.systole.control.execution.OperatedCluster;
+import io.systole.control.request.execution.OperatedCluster;
 import io.systole.http.client.RemoteCluster;
 import io.systole.http.client.RemoteServer;
 import io.systole.http.client.RemoteServer.Credentials;

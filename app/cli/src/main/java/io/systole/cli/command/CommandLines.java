@@ -1,6 +1,6 @@
 package io.systole.cli.command;
 
-import io.systole.control.text.WrappedText;
+import io.systole.control.text.format.WrappedText;
 import io.systole.http.client.RemoteException;
 import io.systole.model.Policy;
 import java.io.OutputStreamWriter;

@@ -1,6 +1,6 @@
 package io.systole.cli.command;
 
-import io.systole.control.text.Display;
+import io.systole.control.text.format.Display;
 import io.systole.model.Tool;
 import java.io.File;
 import java.time.ZoneId;

@@ -1,6 +1,6 @@
 package io.systole.cli.command;
 
-import io.systole.control.request.ChangePlan;
+import io.systole.control.request.change.ChangePlan;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;

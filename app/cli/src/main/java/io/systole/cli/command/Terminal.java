@@ -1,6 +1,6 @@
 package io.systole.cli.command;
 
-import io.systole.control.text.Display;
+import io.systole.control.text.format.Display;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

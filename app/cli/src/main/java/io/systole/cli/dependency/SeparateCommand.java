@@ -8,8 +8,8 @@ import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Values;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
-import io.systole.control.edit.NameLookup;
-import io.systole.control.request.Separate;
+import io.systole.control.cluster.edit.NameLookup;
+import io.systole.control.request.change.Separate;
 import java.util.List;
 
 /// `systole separate`: keeps VMs on different hosts.

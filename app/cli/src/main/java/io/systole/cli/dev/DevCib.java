@@ -8,7 +8,7 @@ import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.cli.command.Failure;
 import io.systole.cli.files.CibFiles;
-import io.systole.control.edit.CibValues;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.SpellingSuggestion;
 import java.io.IOException;
 import java.io.InputStream;

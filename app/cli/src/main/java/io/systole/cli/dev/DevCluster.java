@@ -1,20 +1,20 @@
 package io.systole.cli.dev;
 
-import static io.systole.control.workflow.MaintenanceRun.State.WORKING;
+import static io.systole.control.cluster.workflow.MaintenanceRun.State.WORKING;
 
 import io.systole.cib.document.Element;
 import io.systole.control.ClusterReply;
-import io.systole.control.balance.AutoBalance;
-import io.systole.control.balance.BalanceMove;
-import io.systole.control.edit.CibValues;
-import io.systole.control.execution.OperatedCluster;
-import io.systole.control.execution.OperatedCluster.Event;
-import io.systole.control.text.WhyText;
-import io.systole.control.view.ClusterView;
-import io.systole.control.view.HostState;
-import io.systole.control.why.PlacementExplainer;
-import io.systole.control.workflow.MaintenanceRun;
-import io.systole.control.workflow.PendingChanges;
+import io.systole.control.assessment.why.PlacementExplainer;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.HostState;
+import io.systole.control.cluster.workflow.MaintenanceRun;
+import io.systole.control.cluster.workflow.PendingChanges;
+import io.systole.control.request.balance.AutoBalance;
+import io.systole.control.request.balance.BalanceMove;
+import io.systole.control.request.execution.OperatedCluster;
+import io.systole.control.request.execution.OperatedCluster.Event;
+import io.systole.control.text.format.WhyText;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.simulated.SimulatedCluster;

@@ -3,7 +3,7 @@ package io.systole.cli.dev;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cli.dev.InteractiveSession.Input;
-import io.systole.control.output.AnsiColors;
+import io.systole.control.text.output.AnsiColors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

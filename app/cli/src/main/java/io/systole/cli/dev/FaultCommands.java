@@ -2,8 +2,8 @@ package io.systole.cli.dev;
 
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.Failure;
-import io.systole.control.edit.NameLookup;
-import io.systole.control.edit.ResourceSettings;
+import io.systole.control.cluster.edit.NameLookup;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Task;

@@ -1,8 +1,8 @@
 package io.systole.cli.dev;
 
-import io.systole.control.output.AnsiColors;
-import io.systole.control.text.HostStateText;
-import io.systole.control.view.HostState;
+import io.systole.control.cluster.view.HostState;
+import io.systole.control.text.format.HostStateText;
+import io.systole.control.text.output.AnsiColors;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

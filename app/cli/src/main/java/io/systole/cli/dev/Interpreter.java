@@ -2,9 +2,9 @@ package io.systole.cli.dev;
 
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.control.edit.NameLookup;
-import io.systole.control.output.AnsiColors;
-import io.systole.control.text.CommandAliases;
+import io.systole.control.cluster.edit.NameLookup;
+import io.systole.control.text.format.CommandAliases;
+import io.systole.control.text.output.AnsiColors;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.systole.cli.dev;
 
-import io.systole.control.execution.OperatedCluster.Event;
-import io.systole.control.output.AnsiColors;
+import io.systole.control.request.execution.OperatedCluster.Event;
+import io.systole.control.text.output.AnsiColors;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.systole.cli.dev;
 
-import io.systole.control.text.Display;
-import io.systole.control.text.WrappedText;
+import io.systole.control.text.format.Display;
+import io.systole.control.text.format.WrappedText;
 import io.systole.simulated.ResourceCounters;
 import java.time.Duration;
 import java.util.ArrayList;

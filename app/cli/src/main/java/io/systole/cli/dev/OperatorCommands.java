@@ -3,7 +3,7 @@ package io.systole.cli.dev;
 import io.systole.cli.command.CommandLines;
 import io.systole.cli.command.Failure;
 import io.systole.cli.live.ClusterCommands;
-import io.systole.control.execution.OperatedCluster;
+import io.systole.control.request.execution.OperatedCluster;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.systole.cli.dev;
 
-import io.systole.control.execution.OperatedCluster.Event;
-import io.systole.control.text.Display;
-import io.systole.control.text.WrappedText;
+import io.systole.control.request.execution.OperatedCluster.Event;
+import io.systole.control.text.format.Display;
+import io.systole.control.text.format.WrappedText;
 import java.io.PrintWriter;
 import java.util.List;
 

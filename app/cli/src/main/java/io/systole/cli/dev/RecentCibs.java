@@ -1,9 +1,9 @@
 package io.systole.cli.dev;
 
 import io.systole.cib.document.Element;
-import io.systole.control.history.CibUpdate;
-import io.systole.control.history.JournalEntry;
-import io.systole.control.history.PastCibs;
+import io.systole.control.past.history.CibUpdate;
+import io.systole.control.past.history.JournalEntry;
+import io.systole.control.past.history.PastCibs;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package io.systole.cli.dev;
 
-import io.systole.control.execution.ClusterTime;
+import io.systole.control.request.execution.ClusterTime;
 import io.systole.simulated.SimulatedCluster;
 import java.time.Duration;
 import java.time.Instant;

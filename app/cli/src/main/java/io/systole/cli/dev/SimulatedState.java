@@ -1,10 +1,10 @@
 package io.systole.cli.dev;
 
-import io.systole.control.output.AnsiColors;
-import io.systole.control.output.StatusTable;
-import io.systole.control.output.VmRow;
-import io.systole.control.status.HostStatus;
-import io.systole.control.status.PlacedResource.State;
+import io.systole.control.assessment.status.HostStatus;
+import io.systole.control.assessment.status.PlacedResource.State;
+import io.systole.control.text.output.AnsiColors;
+import io.systole.control.text.output.StatusTable;
+import io.systole.control.text.output.VmRow;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.simulated.SimulatedHost;

@@ -1,6 +1,6 @@
 package io.systole.cli.dev;
 
-import io.systole.control.execution.OperatedCluster.Event;
+import io.systole.control.request.execution.OperatedCluster.Event;
 import java.util.List;
 
 /// Displays the simulated cluster while the demo of `systole dev` runs.

@@ -5,7 +5,7 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.OutputFormat;
 import io.systole.cli.render.FencingTable;
-import io.systole.control.status.HostFencing;
+import io.systole.control.assessment.status.HostFencing;
 import java.time.ZoneId;
 import java.util.List;
 import picocli.CommandLine;

@@ -3,9 +3,9 @@ package io.systole.cli.fence;
 import io.systole.cib.document.Element;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.Drain;
-import io.systole.control.execution.OperatedCluster;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.Drain;
+import io.systole.control.request.execution.OperatedCluster;
 import io.systole.model.NodeName;
 import java.util.Optional;
 

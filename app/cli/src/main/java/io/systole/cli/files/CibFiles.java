@@ -8,7 +8,7 @@ import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.cli.command.Failure;
-import io.systole.control.edit.NodeWriteLog;
+import io.systole.control.cluster.edit.NodeWriteLog;
 import io.systole.model.Limits;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;

@@ -3,9 +3,9 @@ package io.systole.cli.history;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.Options.Value;
-import io.systole.control.edit.ConfigurationDifference;
-import io.systole.control.history.ConfigurationHistory;
-import io.systole.control.history.ConfigurationHistory.Change;
+import io.systole.control.cluster.edit.ConfigurationDifference;
+import io.systole.control.past.history.ConfigurationHistory;
+import io.systole.control.past.history.ConfigurationHistory.Change;
 import java.util.List;
 import picocli.CommandLine;
 

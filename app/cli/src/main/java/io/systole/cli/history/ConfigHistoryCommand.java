@@ -7,7 +7,7 @@ import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.TimeArgument;
 import io.systole.cli.render.ConfigurationTable;
-import io.systole.control.history.ConfigurationHistory;
+import io.systole.control.past.history.ConfigurationHistory;
 import java.time.ZoneId;
 import java.util.List;
 import picocli.CommandLine;

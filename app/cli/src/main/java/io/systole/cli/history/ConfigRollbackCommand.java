@@ -7,10 +7,10 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
-import io.systole.control.edit.ConfigurationDifference;
-import io.systole.control.history.ConfigurationHistory;
-import io.systole.control.history.ConfigurationHistory.Change;
-import io.systole.control.request.RestoreConfiguration;
+import io.systole.control.cluster.edit.ConfigurationDifference;
+import io.systole.control.past.history.ConfigurationHistory;
+import io.systole.control.past.history.ConfigurationHistory.Change;
+import io.systole.control.request.change.RestoreConfiguration;
 import java.util.Optional;
 
 /// `systole config rollback`: restores an earlier version of the cluster's configuration.

@@ -2,10 +2,10 @@ package io.systole.cli.history;
 
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.Failure;
-import io.systole.control.execution.OperatedCluster;
-import io.systole.control.history.ConfigurationHistory;
-import io.systole.control.history.ConfigurationHistory.Change;
-import io.systole.control.history.PastCibs;
+import io.systole.control.past.history.ConfigurationHistory;
+import io.systole.control.past.history.ConfigurationHistory.Change;
+import io.systole.control.past.history.PastCibs;
+import io.systole.control.request.execution.OperatedCluster;
 import io.systole.http.client.RemoteCluster;
 import java.time.Instant;
 import java.util.Optional;

@@ -4,8 +4,8 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.request.ResourceCommand;
-import io.systole.control.execution.MaintenanceRequests.Action;
-import io.systole.control.request.ManageResource;
+import io.systole.control.request.change.ManageResource;
+import io.systole.control.request.execution.MaintenanceRequests.Action;
 import picocli.CommandLine;
 
 /// `systole maintenance`: groups the subcommands for maintenance runs, and `on` and `off`, which unmanage and manage a VM.

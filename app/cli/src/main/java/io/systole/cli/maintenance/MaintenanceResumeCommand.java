@@ -9,12 +9,12 @@ import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.ReadyCommand;
 import io.systole.cli.request.RequestExecution;
-import io.systole.control.execution.MaintenanceRequests;
-import io.systole.control.output.ProgressText;
-import io.systole.control.plan.RunPlan;
-import io.systole.control.preview.RunPlanText;
-import io.systole.control.workflow.MaintenanceRun;
-import io.systole.control.workflow.RunOptions;
+import io.systole.control.cluster.workflow.MaintenanceRun;
+import io.systole.control.cluster.workflow.RunOptions;
+import io.systole.control.request.execution.MaintenanceRequests;
+import io.systole.control.request.plan.RunPlan;
+import io.systole.control.text.output.ProgressText;
+import io.systole.control.text.preview.RunPlanText;
 import java.util.Optional;
 import picocli.CommandLine;
 

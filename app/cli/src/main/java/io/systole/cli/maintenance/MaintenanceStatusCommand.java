@@ -3,7 +3,7 @@ package io.systole.cli.maintenance;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
-import io.systole.control.output.ProgressText;
+import io.systole.control.text.output.ProgressText;
 import picocli.CommandLine;
 
 /// `systole maintenance status`: shows the progress of the current maintenance run.

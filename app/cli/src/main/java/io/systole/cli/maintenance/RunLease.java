@@ -1,7 +1,7 @@
 package io.systole.cli.maintenance;
 
 import io.systole.control.HostControl;
-import io.systole.control.report.RunCommandState;
+import io.systole.control.cluster.report.RunCommandState;
 
 /// Holds and renews the lease of the command that drives a maintenance run. The lease shows the cluster that the command is
 /// alive; it expires if the command is killed.

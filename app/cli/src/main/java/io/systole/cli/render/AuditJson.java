@@ -1,7 +1,7 @@
 package io.systole.cli.render;
 
-import io.systole.control.risk.AuditReport;
-import io.systole.control.risk.Finding;
+import io.systole.control.assessment.risk.AuditReport;
+import io.systole.control.assessment.risk.Finding;
 import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;

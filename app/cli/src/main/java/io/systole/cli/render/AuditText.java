@@ -1,11 +1,11 @@
 package io.systole.cli.render;
 
-import io.systole.control.output.Columns;
-import io.systole.control.risk.AuditProblem;
-import io.systole.control.risk.AuditReport;
-import io.systole.control.risk.Finding;
-import io.systole.control.text.Display;
-import io.systole.control.text.WrappedText;
+import io.systole.control.assessment.risk.AuditProblem;
+import io.systole.control.assessment.risk.AuditReport;
+import io.systole.control.assessment.risk.Finding;
+import io.systole.control.text.format.Display;
+import io.systole.control.text.format.WrappedText;
+import io.systole.control.text.output.Columns;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;

@@ -1,8 +1,8 @@
 package io.systole.cli.render;
 
-import io.systole.control.history.ConfigurationHistory;
-import io.systole.control.history.ConfigurationHistory.Change;
-import io.systole.control.output.Columns;
+import io.systole.control.past.history.ConfigurationHistory;
+import io.systole.control.past.history.ConfigurationHistory.Change;
+import io.systole.control.text.output.Columns;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.systole.cli.render;
 
-import io.systole.control.risk.Finding;
-import io.systole.control.risk.Protection;
-import io.systole.control.text.Display;
-import io.systole.control.text.WrappedText;
+import io.systole.control.assessment.risk.Finding;
+import io.systole.control.assessment.risk.Protection;
+import io.systole.control.text.format.Display;
+import io.systole.control.text.format.WrappedText;
 import java.util.List;
 
 /// Formats the findings of `systole doctor` as text, worst first, each with its fix.

@@ -1,8 +1,8 @@
 package io.systole.cli.render;
 
-import io.systole.control.output.Columns;
-import io.systole.control.report.PastFencing;
-import io.systole.control.status.HostFencing;
+import io.systole.control.assessment.status.HostFencing;
+import io.systole.control.cluster.report.PastFencing;
+import io.systole.control.text.output.Columns;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.systole.cli.render;
 
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.edit.FollowedDisks;
-import io.systole.control.history.ClusterHistory.Gap;
-import io.systole.control.history.ExplainedDecision;
-import io.systole.control.history.ExplainedDecision.ExplainedChange;
-import io.systole.control.history.ExplainedHistory;
-import io.systole.control.history.FalseAlarm;
-import io.systole.control.history.PastResourceChange;
-import io.systole.control.history.PastResourceChange.Result;
-import io.systole.control.output.Columns;
-import io.systole.control.trace.HostEvent;
+import io.systole.control.cluster.edit.FollowedDisks;
+import io.systole.control.past.history.ClusterHistory.Gap;
+import io.systole.control.past.history.ExplainedDecision;
+import io.systole.control.past.history.ExplainedDecision.ExplainedChange;
+import io.systole.control.past.history.ExplainedHistory;
+import io.systole.control.past.history.FalseAlarm;
+import io.systole.control.past.history.PastResourceChange;
+import io.systole.control.past.history.PastResourceChange.Result;
+import io.systole.control.past.trace.HostEvent;
+import io.systole.control.text.output.Columns;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.systole.cli.render;
 
-import io.systole.control.text.ImpactText;
+import io.systole.control.text.format.ImpactText;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;

@@ -1,7 +1,7 @@
 package io.systole.cli.render;
 
 import io.systole.cib.Problem;
-import io.systole.control.why.Answers;
+import io.systole.control.assessment.why.Answers;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.NodeChange;

@@ -1,6 +1,6 @@
 package io.systole.cli.render;
 
-import io.systole.control.output.Columns;
+import io.systole.control.text.output.Columns;
 import io.systole.model.Policy;
 import io.systole.pacemaker.handover.HostScheduler;
 import io.systole.pacemaker.handover.RunningScheduler;

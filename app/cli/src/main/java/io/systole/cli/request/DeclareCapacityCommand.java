@@ -3,7 +3,7 @@ package io.systole.cli.request;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
-import io.systole.control.request.DeclareCapacity;
+import io.systole.control.request.change.DeclareCapacity;
 
 /// `systole declare-capacity`: turns the measured memory into declared capacities.
 public final class DeclareCapacityCommand extends ClusterCommand {

@@ -6,7 +6,7 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Values;
-import io.systole.control.request.DrainHosts;
+import io.systole.control.request.change.DrainHosts;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;

@@ -5,12 +5,12 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options.Value;
-import io.systole.control.edit.NameLookup;
-import io.systole.control.execution.OperatedCluster;
-import io.systole.control.request.BestHost;
-import io.systole.control.request.MigrateResource;
-import io.systole.control.request.RelocateResource;
-import io.systole.control.request.Request;
+import io.systole.control.cluster.edit.NameLookup;
+import io.systole.control.request.change.BestHost;
+import io.systole.control.request.change.MigrateResource;
+import io.systole.control.request.change.RelocateResource;
+import io.systole.control.request.change.Request;
+import io.systole.control.request.execution.OperatedCluster;
 import io.systole.model.NodeName;
 import java.util.function.BiFunction;
 

@@ -4,7 +4,7 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
-import io.systole.control.execution.OperatedCluster;
+import io.systole.control.request.execution.OperatedCluster;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.time.Duration;

@@ -6,9 +6,9 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
-import io.systole.control.request.CancelShutdown;
-import io.systole.control.request.Request;
-import io.systole.control.request.ShutDownCluster;
+import io.systole.control.request.change.CancelShutdown;
+import io.systole.control.request.change.Request;
+import io.systole.control.request.change.ShutDownCluster;
 import java.time.Duration;
 
 /// `systole shutdown`: stops all resources in their order, as before a power failure, until the hosts have rebooted.

@@ -5,7 +5,7 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Values;
-import io.systole.control.request.UndrainHosts;
+import io.systole.control.request.change.UndrainHosts;
 
 /// `systole undrain`: puts hosts back in service, and migrates their VMs back.
 public final class UndrainCommand extends ClusterCommand {

@@ -1,8 +1,8 @@
 package io.systole.cli.review;
 
 import io.systole.cib.patch.CibVersion;
-import io.systole.control.edit.CibValues;
-import io.systole.control.review.SavedInput;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.past.review.SavedInput;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.systole.cli.command.Options.Values;
 import io.systole.cli.command.OutputFormat;
 import io.systole.cli.command.ProgressBar;
 import io.systole.cli.files.CibFiles;
-import io.systole.control.review.Review;
+import io.systole.control.past.review.Review;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.ZoneId;

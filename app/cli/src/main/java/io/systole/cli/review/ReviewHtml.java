@@ -3,9 +3,9 @@ package io.systole.cli.review;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import io.systole.control.review.InterruptionAssessment;
-import io.systole.control.review.PastInterruption;
-import io.systole.control.review.Review;
+import io.systole.control.past.review.InterruptionAssessment;
+import io.systole.control.past.review.PastInterruption;
+import io.systole.control.past.review.Review;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
 package io.systole.cli.review;
 
-import io.systole.control.review.ContinuityOutcome;
-import io.systole.control.review.InterruptionAssessment;
-import io.systole.control.review.InterruptionOrigin;
-import io.systole.control.review.PastInterruption;
-import io.systole.control.review.Review;
+import io.systole.control.past.review.ContinuityOutcome;
+import io.systole.control.past.review.InterruptionAssessment;
+import io.systole.control.past.review.InterruptionOrigin;
+import io.systole.control.past.review.PastInterruption;
+import io.systole.control.past.review.Review;
 import io.systole.model.NodeName;
 import io.systole.scheduler.explain.Cause;
 import java.time.Instant;

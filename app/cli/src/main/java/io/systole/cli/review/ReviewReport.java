@@ -1,6 +1,6 @@
 package io.systole.cli.review;
 
-import io.systole.control.review.Review;
+import io.systole.control.past.review.Review;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.ProgressBar;
-import io.systole.control.review.Review;
-import io.systole.control.review.ReviewBuilder;
-import io.systole.control.review.SavedInput;
+import io.systole.control.past.review.Review;
+import io.systole.control.past.review.ReviewBuilder;
+import io.systole.control.past.review.SavedInput;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.systole.cli.review;
 
 import io.systole.cli.render.HistoryText;
-import io.systole.control.review.ContinuityOutcome;
-import io.systole.control.review.ContinuityOutcome.Assumption;
-import io.systole.control.review.InterruptionAssessment.Kind;
-import io.systole.control.review.InterruptionOrigin;
-import io.systole.control.review.PastInterruption;
-import io.systole.control.review.Review;
+import io.systole.control.past.review.ContinuityOutcome;
+import io.systole.control.past.review.ContinuityOutcome.Assumption;
+import io.systole.control.past.review.InterruptionAssessment.Kind;
+import io.systole.control.past.review.InterruptionOrigin;
+import io.systole.control.past.review.PastInterruption;
+import io.systole.control.past.review.Review;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

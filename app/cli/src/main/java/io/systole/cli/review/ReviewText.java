@@ -1,11 +1,11 @@
 package io.systole.cli.review;
 
 import io.systole.cli.command.DisplayOptions;
-import io.systole.control.output.Columns;
-import io.systole.control.review.InterruptionAssessment;
-import io.systole.control.review.PastInterruption;
-import io.systole.control.review.Review;
-import io.systole.control.text.WrappedText;
+import io.systole.control.past.review.InterruptionAssessment;
+import io.systole.control.past.review.PastInterruption;
+import io.systole.control.past.review.Review;
+import io.systole.control.text.format.WrappedText;
+import io.systole.control.text.output.Columns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

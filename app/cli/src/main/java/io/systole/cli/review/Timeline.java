@@ -1,9 +1,9 @@
 package io.systole.cli.review;
 
-import io.systole.control.review.InterruptionAssessment;
-import io.systole.control.review.InterruptionOrigin;
-import io.systole.control.review.PastInterruption;
-import io.systole.control.review.Review;
+import io.systole.control.past.review.InterruptionAssessment;
+import io.systole.control.past.review.InterruptionOrigin;
+import io.systole.control.past.review.PastInterruption;
+import io.systole.control.past.review.Review;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
-import io.systole.control.edit.CibValues;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.pacemaker.handover.Approval;
 import io.systole.pacemaker.handover.Handover;
 import io.systole.pacemaker.handover.HandoverForecaster;

@@ -1,8 +1,8 @@
 package io.systole.cli.simulate;
 
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.view.OperatorReasonText;
-import io.systole.control.why.Answers;
+import io.systole.control.assessment.why.Answers;
+import io.systole.control.cluster.view.OperatorReasonText;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.Explanation;

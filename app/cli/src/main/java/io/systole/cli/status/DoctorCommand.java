@@ -7,11 +7,11 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.OutputFormat;
 import io.systole.cli.render.DiagnosisText;
 import io.systole.cli.simulate.AuditWorkers;
-import io.systole.control.execution.OperatedCluster;
-import io.systole.control.risk.Assessment;
-import io.systole.control.risk.Finding;
-import io.systole.control.risk.Finding.Severity;
-import io.systole.control.view.ClusterView;
+import io.systole.control.assessment.risk.Assessment;
+import io.systole.control.assessment.risk.Finding;
+import io.systole.control.assessment.risk.Finding.Severity;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.request.execution.OperatedCluster;
 import java.util.List;
 import picocli.CommandLine;
 

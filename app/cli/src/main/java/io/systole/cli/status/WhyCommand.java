@@ -6,7 +6,7 @@ import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.OutputFormat;
-import io.systole.control.output.Query;
+import io.systole.control.text.output.Query;
 
 /// `systole why`: explains the state of a VM or a host.
 public final class WhyCommand extends ClusterCommand {

@@ -6,7 +6,7 @@ import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.OutputFormat;
-import io.systole.control.output.Query;
+import io.systole.control.text.output.Query;
 
 /// `systole why-not`: explains why a VM does not run on a host.
 public final class WhyNotCommand extends ClusterCommand {

@@ -6,12 +6,12 @@ import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
-import io.systole.control.edit.ResourceRelease;
-import io.systole.control.execution.OperatedCluster;
-import io.systole.control.lifecycle.VmProcedure;
-import io.systole.control.lifecycle.VmRemoval;
-import io.systole.control.request.Progress;
-import io.systole.control.request.RemoveVm;
+import io.systole.control.cluster.edit.ResourceRelease;
+import io.systole.control.request.change.Progress;
+import io.systole.control.request.change.RemoveVm;
+import io.systole.control.request.execution.OperatedCluster;
+import io.systole.control.request.lifecycle.VmProcedure;
+import io.systole.control.request.lifecycle.VmRemoval;
 import java.util.ArrayList;
 
 /// `systole remove`: takes a VM out of the cluster, and leaves it running unless `--stop` is given. Even with `--no-wait` it

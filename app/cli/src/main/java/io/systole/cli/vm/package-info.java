@@ -1,4 +1,4 @@
-/// `systole add`, `edit` and `remove`: their options, the editor and their exit codes. `control.lifecycle` has the protocol.
+/// `systole add`, `edit` and `remove`: their options, the editor and their exit codes. `control.request.lifecycle` has the protocol.
 @NullMarked
 package io.systole.cli.vm;
 

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.edit.Drain;
-import io.systole.control.edit.MigrationRule;
-import io.systole.control.execution.OperatedCluster;
-import io.systole.control.view.HostState;
+import io.systole.control.cluster.edit.Drain;
+import io.systole.control.cluster.edit.MigrationRule;
+import io.systole.control.cluster.view.HostState;
+import io.systole.control.request.execution.OperatedCluster;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.simulated.Fault;

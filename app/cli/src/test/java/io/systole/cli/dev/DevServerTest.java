@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.Main;
-import io.systole.control.secret.Disclosure;
+import io.systole.control.cluster.secret.Disclosure;
 import io.systole.http.client.RemoteCluster;
 import io.systole.http.client.RemoteServer;
 import java.net.URI;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.edit.CibValues;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
 import java.io.PrintWriter;

@@ -10,7 +10,7 @@ import io.systole.cib.xml.ReadResult;
 import io.systole.cli.Output;
 import io.systole.cli.command.CommandLines;
 import io.systole.cli.simulate.AuditCommand;
-import io.systole.control.edit.CibValues;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.http.ApiServer;
 import io.systole.http.Authenticator;
 import io.systole.http.Listener;

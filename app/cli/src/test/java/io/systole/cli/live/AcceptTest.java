@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cli.Output;
-import io.systole.control.edit.CibValues;
-import io.systole.control.risk.Assessment;
-import io.systole.control.risk.AuditReport;
-import io.systole.control.view.Snapshot;
+import io.systole.control.assessment.risk.Assessment;
+import io.systole.control.assessment.risk.AuditReport;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.Policy;
 import io.systole.simulator.audit.Audit;
 import java.util.List;

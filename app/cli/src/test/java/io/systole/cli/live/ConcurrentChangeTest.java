@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.Drain;
-import io.systole.control.workflow.MaintenanceRun;
-import io.systole.control.workflow.MaintenanceRun.State;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.Drain;
+import io.systole.control.cluster.workflow.MaintenanceRun;
+import io.systole.control.cluster.workflow.MaintenanceRun.State;
 import io.systole.model.NodeName;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.systole.cli.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.Drain;
-import io.systole.control.history.CibUpdate;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.Drain;
+import io.systole.control.past.history.CibUpdate;
 import io.systole.pacemaker.journal.Journal;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.ResourceSettings;
-import io.systole.control.view.Snapshot;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.simulated.Fault;

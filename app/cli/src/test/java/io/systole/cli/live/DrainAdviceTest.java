@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.Drain;
-import io.systole.control.workflow.MaintenanceRun;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.Drain;
+import io.systole.control.cluster.workflow.MaintenanceRun;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.edit.Drain;
+import io.systole.control.cluster.edit.Drain;
 import java.util.ArrayList;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

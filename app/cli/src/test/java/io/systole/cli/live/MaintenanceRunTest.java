@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.Drain;
-import io.systole.control.workflow.MaintenanceRun;
-import io.systole.control.workflow.MaintenanceRun.State;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.Drain;
+import io.systole.control.cluster.workflow.MaintenanceRun;
+import io.systole.control.cluster.workflow.MaintenanceRun.State;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

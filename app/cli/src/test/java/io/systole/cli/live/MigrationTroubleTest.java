@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.Output;
-import io.systole.control.edit.ResourceSettings;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.model.Task;
 import io.systole.simulated.Fault;
 import java.time.Duration;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cli.Output;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.ResourceSettings;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.ResourceSettings;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import io.systole.cli.Promised;
 import io.systole.cli.Promised.Answer;
 import io.systole.cli.vm.FakeHosts;
 import io.systole.control.Cluster;
-import io.systole.control.history.CibUpdate;
+import io.systole.control.past.history.CibUpdate;
 import io.systole.http.json.JsonReader;
 import io.systole.http.json.MalformedJson;
 import io.systole.pacemaker.journal.Journal;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
-import io.systole.control.view.ClusterView;
-import io.systole.control.view.Snapshot;
-import io.systole.control.workflow.MaintenanceRun;
-import io.systole.control.workflow.MaintenanceRun.State;
-import io.systole.control.workflow.PendingChanges;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.workflow.MaintenanceRun;
+import io.systole.control.cluster.workflow.MaintenanceRun.State;
+import io.systole.control.cluster.workflow.PendingChanges;
 import io.systole.model.Policy;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
-import io.systole.control.edit.CibValues;
-import io.systole.control.history.CibUpdate;
-import io.systole.control.secret.CibMasking;
-import io.systole.control.view.ClusterView;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.secret.CibMasking;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.past.history.CibUpdate;
 import io.systole.http.ApiServer;
 import io.systole.http.Authenticator;
 import io.systole.http.Listener;

@@ -2,9 +2,9 @@ package io.systole.cli.vm;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.control.definition.DefinitionCopy;
-import io.systole.control.definition.DomainHosts;
-import io.systole.control.definition.StateCopy;
+import io.systole.control.guest.definition.DefinitionCopy;
+import io.systole.control.guest.definition.DomainHosts;
+import io.systole.control.guest.definition.StateCopy;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.Base64;

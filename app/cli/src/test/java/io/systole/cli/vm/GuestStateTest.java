@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.Output;
-import io.systole.control.definition.DomainHosts.Outcome;
-import io.systole.control.definition.DomainHosts.Reply;
-import io.systole.control.definition.StateCopy;
-import io.systole.control.report.VmFinding;
-import io.systole.control.report.VmFinding.Kind;
+import io.systole.control.cluster.report.VmFinding;
+import io.systole.control.cluster.report.VmFinding.Kind;
+import io.systole.control.guest.definition.DomainHosts.Outcome;
+import io.systole.control.guest.definition.DomainHosts.Reply;
+import io.systole.control.guest.definition.StateCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

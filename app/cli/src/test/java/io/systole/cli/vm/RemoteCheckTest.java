@@ -1,6 +1,6 @@
 package io.systole.cli.vm;
 
-import io.systole.control.workflow.ServiceCheck;
+import io.systole.control.cluster.workflow.ServiceCheck;
 import io.systole.model.Policy;
 import org.junit.jupiter.api.Test;
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.systole.control.view.ClusterView;
-import io.systole.control.workflow.PendingChanges;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.workflow.PendingChanges;
 import io.systole.model.Policy;
 import java.time.Duration;
 import java.util.List;

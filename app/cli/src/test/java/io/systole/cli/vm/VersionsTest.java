@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.definition.DefinitionCopy;
-import io.systole.control.edit.DefinitionNotes;
-import io.systole.control.report.VmFinding;
-import io.systole.control.workflow.EarlierConfiguration;
+import io.systole.control.cluster.edit.DefinitionNotes;
+import io.systole.control.cluster.report.VmFinding;
+import io.systole.control.cluster.workflow.EarlierConfiguration;
+import io.systole.control.guest.definition.DefinitionCopy;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.systole.cli.vm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.systole.control.report.VmFinding.Kind;
+import io.systole.control.cluster.report.VmFinding.Kind;
 import io.systole.model.Policy;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.systole.operator.helper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.ParseResult;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.ParseResult;
 import io.systole.host.files.FileErrors;
 import io.systole.host.helper.HelperService;
 import io.systole.host.helper.StateCommands;

@@ -1,6 +1,6 @@
 package io.systole.operator.peer;
 
-import io.systole.control.report.ReportType;
+import io.systole.control.cluster.report.ReportType;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;

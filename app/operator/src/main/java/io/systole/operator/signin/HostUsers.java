@@ -3,8 +3,8 @@ package io.systole.operator.signin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.document.Element;
-import io.systole.control.access.AccessRights;
-import io.systole.control.access.UserRole;
+import io.systole.control.cluster.access.AccessRights;
+import io.systole.control.cluster.access.UserRole;
 import io.systole.http.Authenticator;
 import io.systole.pacemaker.tools.HostGroups;
 import java.io.IOException;

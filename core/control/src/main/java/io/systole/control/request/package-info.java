@@ -1,6 +1,4 @@
-/// Operator requests, such as drain, migrate and stop. Each has its change of the CIB, its effects and its progress.
-///
-/// The requests are one sealed family, so Java requires them to share a package.
+/// What an operator may ask for: its effects, and its execution.
 @NullMarked
 package io.systole.control.request;
 

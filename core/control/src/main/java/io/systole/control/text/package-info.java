@@ -1,4 +1,4 @@
-/// Formats answers, plans and states as text, and looks up the commands that operators type.
+/// What operators read, made from the values of the other groups. None of those uses this one.
 @NullMarked
 package io.systole.control.text;
 

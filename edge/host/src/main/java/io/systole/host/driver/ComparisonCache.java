@@ -1,8 +1,8 @@
 package io.systole.host.driver;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.DeviceChange;
-import io.systole.control.definition.DomainComparison;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.DeviceChange;
+import io.systole.control.guest.definition.DomainComparison;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

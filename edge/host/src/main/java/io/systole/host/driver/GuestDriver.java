@@ -1,13 +1,13 @@
 package io.systole.host.driver;
 
 import io.systole.cib.status.DiskJob;
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.DeviceChange;
-import io.systole.control.facts.GuestNeeds;
-import io.systole.control.migration.Hypervisor;
-import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.migration.Hypervisor.Job;
-import io.systole.control.report.HostPlatform;
+import io.systole.control.cluster.report.HostPlatform;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.DeviceChange;
+import io.systole.control.guest.facts.GuestNeeds;
+import io.systole.control.guest.migration.Hypervisor;
+import io.systole.control.guest.migration.Hypervisor.Guest;
+import io.systole.control.guest.migration.Hypervisor.Job;
 import io.systole.host.protocol.HypervisorLoad;
 import io.systole.host.protocol.ListedDomain;
 import io.systole.model.GuestKind;

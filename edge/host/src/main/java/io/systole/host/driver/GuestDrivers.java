@@ -1,9 +1,9 @@
 package io.systole.host.driver;
 
 import io.systole.cib.status.MemoryReport;
-import io.systole.control.definition.Definition;
-import io.systole.control.facts.GuestNeeds;
-import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.facts.GuestNeeds;
+import io.systole.control.guest.migration.Hypervisor.Guest;
 import io.systole.host.protocol.HostCapabilities;
 import io.systole.host.protocol.HypervisorLoad;
 import io.systole.host.protocol.ListedDomain;

@@ -3,9 +3,9 @@ package io.systole.host.driver;
 import static java.util.Objects.requireNonNull;
 
 import io.systole.cib.document.Element;
-import io.systole.control.definition.Definition;
-import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.xen.XenDomain.State;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.migration.Hypervisor.Guest;
+import io.systole.control.guest.xen.XenDomain.State;
 import io.systole.host.driver.LibvirtGuests.RunningDomain;
 import io.systole.host.files.FileErrors;
 import io.systole.host.files.LibvirtRunDirectory;

@@ -2,8 +2,8 @@ package io.systole.host.driver;
 
 import static java.util.stream.Collectors.joining;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.StateCopy;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.StateCopy;
 import io.systole.host.files.FileStamp;
 import io.systole.host.files.LibvirtRunDirectory;
 import io.systole.pacemaker.tools.Programs;

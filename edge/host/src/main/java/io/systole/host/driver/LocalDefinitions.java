@@ -2,10 +2,10 @@ package io.systole.host.driver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.DefinitionCopy;
-import io.systole.control.facts.DefinitionPrecheck;
-import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.DefinitionCopy;
+import io.systole.control.guest.facts.DefinitionPrecheck;
+import io.systole.control.guest.migration.Hypervisor.Guest;
 import io.systole.host.files.FileStamp;
 import io.systole.host.files.MountGuard;
 import java.io.IOException;

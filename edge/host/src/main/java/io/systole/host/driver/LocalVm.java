@@ -1,7 +1,7 @@
 package io.systole.host.driver;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.migration.Hypervisor.Guest;
 import java.util.Optional;
 
 /// A VM of the cluster with its domain and its driver on this host. [GuestDrivers] finds them.

@@ -1,12 +1,12 @@
 package io.systole.host.driver;
 
 import io.systole.cib.status.DiskJob;
-import io.systole.control.definition.Definition;
-import io.systole.control.facts.GuestNeeds;
-import io.systole.control.load.LoadMeter;
-import io.systole.control.migration.Hypervisor;
-import io.systole.control.migration.Hypervisor.Job;
-import io.systole.control.report.MigrationProgress;
+import io.systole.control.cluster.load.LoadMeter;
+import io.systole.control.cluster.report.MigrationProgress;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.facts.GuestNeeds;
+import io.systole.control.guest.migration.Hypervisor;
+import io.systole.control.guest.migration.Hypervisor.Job;
 import io.systole.host.driver.HostSystem.RootProcess;
 import io.systole.host.protocol.HypervisorLoad;
 import io.systole.host.protocol.ListedDomain.Migration;

@@ -1,8 +1,8 @@
 package io.systole.host.driver;
 
 import io.systole.cib.document.Element;
-import io.systole.control.facts.GuestNeeds;
-import io.systole.control.report.HostPlatform;
+import io.systole.control.cluster.report.HostPlatform;
+import io.systole.control.guest.facts.GuestNeeds;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.systole.host.driver;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.facts.GuestNeeds;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.facts.GuestNeeds;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.TreeSet;

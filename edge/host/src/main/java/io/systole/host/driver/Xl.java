@@ -1,10 +1,10 @@
 package io.systole.host.driver;
 
-import io.systole.control.load.LoadMeter.Counter;
-import io.systole.control.report.HostPlatform;
-import io.systole.control.report.LoadReport;
-import io.systole.control.xen.XenDomain;
-import io.systole.control.xen.XenDomain.State;
+import io.systole.control.cluster.load.LoadMeter.Counter;
+import io.systole.control.cluster.report.HostPlatform;
+import io.systole.control.cluster.report.LoadReport;
+import io.systole.control.guest.xen.XenDomain;
+import io.systole.control.guest.xen.XenDomain.State;
 import io.systole.host.files.FileErrors;
 import io.systole.host.protocol.HypervisorLoad;
 import java.io.IOException;

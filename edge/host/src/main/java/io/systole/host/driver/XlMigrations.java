@@ -1,9 +1,9 @@
 package io.systole.host.driver;
 
-import io.systole.control.migration.Hypervisor;
-import io.systole.control.migration.Hypervisor.Job;
-import io.systole.control.report.MigrationProgress;
-import io.systole.control.xen.XenDomain.State;
+import io.systole.control.cluster.report.MigrationProgress;
+import io.systole.control.guest.migration.Hypervisor;
+import io.systole.control.guest.migration.Hypervisor.Job;
+import io.systole.control.guest.xen.XenDomain.State;
 import io.systole.host.driver.HostSystem.RootProcess;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.systole.host.driver;
 
-import io.systole.control.xen.XenDomain;
+import io.systole.control.guest.xen.XenDomain;
 import io.systole.host.driver.HostSystem.RootProcess;
 import java.io.IOException;
 import java.util.List;

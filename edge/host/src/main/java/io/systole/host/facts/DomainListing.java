@@ -1,11 +1,11 @@
 package io.systole.host.facts;
 
 import io.systole.cib.status.HostFact.DomainState;
-import io.systole.control.facts.GuestName;
-import io.systole.control.facts.StrayFinder;
-import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.xen.XenDomain;
-import io.systole.control.xen.XenDomain.State;
+import io.systole.control.guest.facts.GuestName;
+import io.systole.control.guest.facts.StrayFinder;
+import io.systole.control.guest.migration.Hypervisor.Guest;
+import io.systole.control.guest.xen.XenDomain;
+import io.systole.control.guest.xen.XenDomain.State;
 import io.systole.host.protocol.ListedDomain;
 import io.systole.model.GuestCapability;
 import java.util.HashMap;

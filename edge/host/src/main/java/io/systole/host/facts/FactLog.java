@@ -1,7 +1,7 @@
 package io.systole.host.facts;
 
 import io.systole.cib.status.HostFact;
-import io.systole.control.report.MigrationProblem;
+import io.systole.control.cluster.report.MigrationProblem;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.List;

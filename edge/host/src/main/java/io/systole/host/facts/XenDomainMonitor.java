@@ -1,16 +1,16 @@
 package io.systole.host.facts;
 
 import io.systole.cib.document.Element;
-import io.systole.control.report.LeftoverDomain;
-import io.systole.control.report.TaskStatus;
-import io.systole.control.xen.LeftoverRemoval;
-import io.systole.control.xen.XenDomain;
-import io.systole.control.xen.XenDomainFilter;
-import io.systole.control.xen.XenDomainReport;
-import io.systole.control.xen.XenPollSchedule;
-import io.systole.control.xen.XenProblems;
-import io.systole.control.xen.XenReport;
-import io.systole.control.xen.XenResources;
+import io.systole.control.cluster.report.LeftoverDomain;
+import io.systole.control.cluster.report.TaskStatus;
+import io.systole.control.guest.xen.LeftoverRemoval;
+import io.systole.control.guest.xen.XenDomain;
+import io.systole.control.guest.xen.XenDomainFilter;
+import io.systole.control.guest.xen.XenDomainReport;
+import io.systole.control.guest.xen.XenPollSchedule;
+import io.systole.control.guest.xen.XenProblems;
+import io.systole.control.guest.xen.XenReport;
+import io.systole.control.guest.xen.XenResources;
 import io.systole.host.protocol.ConfigurationToken;
 import io.systole.host.protocol.HelperRequest;
 import io.systole.host.protocol.ListedDomain;

@@ -2,7 +2,7 @@ package io.systole.host.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.control.definition.PathLocation;
+import io.systole.control.guest.definition.PathLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

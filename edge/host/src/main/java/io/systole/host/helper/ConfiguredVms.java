@@ -1,12 +1,12 @@
 package io.systole.host.helper;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.DependencyGraph;
-import io.systole.control.edit.ResourceSettings;
-import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.migration.PrecheckPolicy;
-import io.systole.control.view.Snapshot;
-import io.systole.control.vm.StorageResources;
+import io.systole.control.cluster.edit.DependencyGraph;
+import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.guest.migration.Hypervisor.Guest;
+import io.systole.control.guest.migration.PrecheckPolicy;
+import io.systole.control.guest.vm.StorageResources;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.io.IOException;

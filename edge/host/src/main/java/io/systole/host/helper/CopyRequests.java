@@ -2,10 +2,10 @@ package io.systole.host.helper;
 
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.OutdatedDisk;
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.DomainHosts;
-import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.replication.CopyExchange;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.DomainHosts;
+import io.systole.control.guest.migration.Hypervisor.Guest;
+import io.systole.control.guest.replication.CopyExchange;
 import io.systole.host.driver.GuestDrivers;
 import io.systole.host.driver.LibvirtGuests;
 import io.systole.host.driver.LocalDefinitions;

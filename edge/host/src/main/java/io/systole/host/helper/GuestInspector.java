@@ -2,14 +2,14 @@ package io.systole.host.helper;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.DefinitionCopy;
-import io.systole.control.definition.DeviceChange;
-import io.systole.control.facts.GuestReport;
-import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.migration.PrecheckFormat;
-import io.systole.control.migration.PrecheckResult.Found;
-import io.systole.control.report.VmFinding.Kind;
+import io.systole.control.cluster.report.VmFinding.Kind;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.DefinitionCopy;
+import io.systole.control.guest.definition.DeviceChange;
+import io.systole.control.guest.facts.GuestReport;
+import io.systole.control.guest.migration.Hypervisor.Guest;
+import io.systole.control.guest.migration.PrecheckFormat;
+import io.systole.control.guest.migration.PrecheckResult.Found;
 import io.systole.host.driver.ComparisonCache;
 import io.systole.host.driver.GuestDriver;
 import io.systole.host.driver.GuestDriver.InspectedGuest;

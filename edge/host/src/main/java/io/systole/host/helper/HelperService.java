@@ -3,9 +3,9 @@ package io.systole.host.helper;
 import static java.util.stream.Collectors.joining;
 
 import io.systole.cib.status.ClusterShutdown;
-import io.systole.control.definition.DomainHosts;
-import io.systole.control.migration.Hypervisor;
-import io.systole.control.migration.PrecheckFormat;
+import io.systole.control.guest.definition.DomainHosts;
+import io.systole.control.guest.migration.Hypervisor;
+import io.systole.control.guest.migration.PrecheckFormat;
 import io.systole.host.driver.GuestDrivers;
 import io.systole.host.driver.LibvirtGuests;
 import io.systole.host.driver.LocalDefinitions;

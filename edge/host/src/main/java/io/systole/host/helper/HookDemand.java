@@ -2,9 +2,9 @@ package io.systole.host.helper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.StateCopy;
-import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.StateCopy;
+import io.systole.control.guest.migration.Hypervisor.Guest;
 import io.systole.host.driver.LocalDefinitions;
 import io.systole.host.files.FileErrors;
 import io.systole.host.state.LibvirtHook;

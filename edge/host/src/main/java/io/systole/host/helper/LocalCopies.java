@@ -1,9 +1,9 @@
 package io.systole.host.helper;
 
-import io.systole.control.definition.DefinitionCopy;
-import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.replication.CopyExchange;
-import io.systole.control.vm.StorageResources;
+import io.systole.control.guest.definition.DefinitionCopy;
+import io.systole.control.guest.migration.Hypervisor.Guest;
+import io.systole.control.guest.replication.CopyExchange;
+import io.systole.control.guest.vm.StorageResources;
 import io.systole.host.driver.LocalDefinitions;
 import io.systole.model.NodeName;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.systole.host.helper;
 
-import io.systole.control.definition.PathLocation;
-import io.systole.control.facts.HostFiles;
+import io.systole.control.guest.definition.PathLocation;
+import io.systole.control.guest.facts.HostFiles;
 import io.systole.host.files.FileErrors;
 import io.systole.host.files.MountGuard;
 import io.systole.host.files.MountTable;

@@ -1,7 +1,7 @@
 package io.systole.host.helper;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.StateCopy;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.StateCopy;
 import io.systole.host.driver.LibvirtGuests;
 import io.systole.host.driver.LibvirtGuests.RunningDomain;
 import io.systole.host.files.FileErrors;

@@ -1,9 +1,9 @@
 package io.systole.host.helper;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.StateCopy;
-import io.systole.control.migration.PrecheckResult.Found;
-import io.systole.control.report.VmFinding.Kind;
+import io.systole.control.cluster.report.VmFinding.Kind;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.StateCopy;
+import io.systole.control.guest.migration.PrecheckResult.Found;
 import io.systole.host.driver.LibvirtGuests;
 import io.systole.host.files.FileErrors;
 import io.systole.host.files.FileStamp;

@@ -1,11 +1,11 @@
 package io.systole.host.load;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
-import io.systole.control.load.LoadMeter;
-import io.systole.control.report.LoadReport;
-import io.systole.control.report.TaskStatus;
-import io.systole.control.view.Snapshot;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.load.LoadMeter;
+import io.systole.control.cluster.report.LoadReport;
+import io.systole.control.cluster.report.TaskStatus;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.host.protocol.ConfigurationToken;
 import io.systole.host.protocol.HelperRequest;
 import io.systole.host.protocol.HypervisorLoad;

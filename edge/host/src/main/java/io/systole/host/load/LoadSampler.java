@@ -2,9 +2,9 @@ package io.systole.host.load;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.systole.control.load.LoadMeter;
-import io.systole.control.load.LoadMeter.Counter;
-import io.systole.control.report.LoadReport;
+import io.systole.control.cluster.load.LoadMeter;
+import io.systole.control.cluster.load.LoadMeter.Counter;
+import io.systole.control.cluster.report.LoadReport;
 import io.systole.host.protocol.HypervisorLoad;
 import java.io.IOException;
 import java.nio.file.Files;

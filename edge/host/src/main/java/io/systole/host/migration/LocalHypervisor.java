@@ -1,6 +1,6 @@
 package io.systole.host.migration;
 
-import io.systole.control.migration.Hypervisor;
+import io.systole.control.guest.migration.Hypervisor;
 import io.systole.host.protocol.HelperRequest;
 import io.systole.host.protocol.JobFormat;
 import io.systole.host.protocol.RootHelper;

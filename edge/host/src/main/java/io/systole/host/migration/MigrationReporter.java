@@ -2,12 +2,12 @@ package io.systole.host.migration;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.MigrationReport;
-import io.systole.control.migration.Hypervisor;
-import io.systole.control.migration.MigrationSupervisor;
-import io.systole.control.migration.PastMigrations;
-import io.systole.control.report.MigrationProgress;
-import io.systole.control.report.TaskStatus;
-import io.systole.control.view.Snapshot;
+import io.systole.control.cluster.report.MigrationProgress;
+import io.systole.control.cluster.report.TaskStatus;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.guest.migration.Hypervisor;
+import io.systole.control.guest.migration.MigrationSupervisor;
+import io.systole.control.guest.migration.PastMigrations;
 import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;

@@ -1,8 +1,8 @@
 package io.systole.host.precheck;
 
-import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.migration.PrecheckResult;
-import io.systole.control.report.MissedPrecheck;
+import io.systole.control.cluster.report.MissedPrecheck;
+import io.systole.control.guest.migration.Hypervisor.Guest;
+import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.systole.host.precheck;
 
-import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.migration.PrecheckFormat;
-import io.systole.control.migration.PrecheckResult;
-import io.systole.control.report.MissedPrecheck.Reason;
+import io.systole.control.cluster.report.MissedPrecheck.Reason;
+import io.systole.control.guest.migration.Hypervisor.Guest;
+import io.systole.control.guest.migration.PrecheckFormat;
+import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.host.protocol.HelperRequest;
 import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;

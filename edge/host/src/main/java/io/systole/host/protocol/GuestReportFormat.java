@@ -3,8 +3,8 @@ package io.systole.host.protocol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import io.systole.control.definition.DeviceChange;
-import io.systole.control.facts.GuestReport;
+import io.systole.control.guest.definition.DeviceChange;
+import io.systole.control.guest.facts.GuestReport;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.systole.host.protocol;
 
 import io.systole.cib.status.MemoryReport;
-import io.systole.control.facts.GuestNeeds;
-import io.systole.control.report.HostPlatform;
+import io.systole.control.cluster.report.HostPlatform;
+import io.systole.control.guest.facts.GuestNeeds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

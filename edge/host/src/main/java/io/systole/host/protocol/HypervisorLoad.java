@@ -1,7 +1,7 @@
 package io.systole.host.protocol;
 
-import io.systole.control.load.LoadMeter.Counter;
-import io.systole.control.report.LoadReport.Amount;
+import io.systole.control.cluster.load.LoadMeter.Counter;
+import io.systole.control.cluster.report.LoadReport.Amount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.systole.host.protocol;
 
 import static java.util.stream.Collectors.joining;
 
-import io.systole.control.migration.Hypervisor.Copying;
-import io.systole.control.migration.Hypervisor.Idle;
-import io.systole.control.migration.Hypervisor.Job;
-import io.systole.control.migration.Hypervisor.Unknown;
-import io.systole.control.report.MigrationProgress;
+import io.systole.control.cluster.report.MigrationProgress;
+import io.systole.control.guest.migration.Hypervisor.Copying;
+import io.systole.control.guest.migration.Hypervisor.Idle;
+import io.systole.control.guest.migration.Hypervisor.Job;
+import io.systole.control.guest.migration.Hypervisor.Unknown;
 import io.systole.model.LenientParser;
 import java.time.Duration;
 import java.util.stream.Stream;

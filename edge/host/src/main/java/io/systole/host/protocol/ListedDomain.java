@@ -1,7 +1,7 @@
 package io.systole.host.protocol;
 
-import io.systole.control.xen.XenDomain;
-import io.systole.control.xen.XenDomain.State;
+import io.systole.control.guest.xen.XenDomain;
+import io.systole.control.guest.xen.XenDomain.State;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

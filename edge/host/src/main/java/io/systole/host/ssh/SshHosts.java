@@ -2,7 +2,7 @@ package io.systole.host.ssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.control.definition.DomainHosts;
+import io.systole.control.guest.definition.DomainHosts;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.HostSlowness;
 import io.systole.pacemaker.tools.Wait;

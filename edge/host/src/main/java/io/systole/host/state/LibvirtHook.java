@@ -2,7 +2,7 @@ package io.systole.host.state;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.systole.control.definition.StateCopy;
+import io.systole.control.guest.definition.StateCopy;
 import io.systole.host.files.FileErrors;
 import io.systole.host.files.FileStamp;
 import io.systole.pacemaker.tools.Programs;

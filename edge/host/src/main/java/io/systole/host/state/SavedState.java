@@ -1,6 +1,6 @@
 package io.systole.host.state;
 
-import io.systole.control.definition.StateFormat;
+import io.systole.control.guest.definition.StateFormat;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

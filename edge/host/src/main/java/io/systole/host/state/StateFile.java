@@ -1,9 +1,9 @@
 package io.systole.host.state;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.HostUse;
-import io.systole.control.definition.StateCopy;
-import io.systole.control.definition.StateFormat;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.HostUse;
+import io.systole.control.guest.definition.StateCopy;
+import io.systole.control.guest.definition.StateFormat;
 import java.nio.file.Path;
 import java.util.List;
 

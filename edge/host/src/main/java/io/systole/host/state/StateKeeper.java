@@ -1,7 +1,7 @@
 package io.systole.host.state;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.StateCopy;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.StateCopy;
 import io.systole.host.files.FileErrors;
 import io.systole.host.files.FileStamp;
 import io.systole.host.files.MountGuard;

@@ -2,8 +2,8 @@ package io.systole.host.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.StateCopy;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.StateCopy;
 import io.systole.host.files.FileErrors;
 import io.systole.host.files.LibvirtRunDirectory;
 import io.systole.host.files.MountGuard.Access;

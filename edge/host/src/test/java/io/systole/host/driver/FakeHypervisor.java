@@ -3,7 +3,7 @@ package io.systole.host.driver;
 import static java.util.stream.Collectors.joining;
 
 import io.systole.cib.document.Element;
-import io.systole.control.migration.Hypervisor;
+import io.systole.control.guest.migration.Hypervisor;
 import io.systole.host.FakeHost;
 import io.systole.host.files.MountGuard;
 import io.systole.model.GuestKind;

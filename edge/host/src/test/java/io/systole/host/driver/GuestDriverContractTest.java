@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.definition.DeviceChange;
-import io.systole.control.load.LoadMeter;
-import io.systole.control.migration.Hypervisor;
+import io.systole.control.cluster.load.LoadMeter;
+import io.systole.control.guest.definition.DeviceChange;
+import io.systole.control.guest.migration.Hypervisor;
 import io.systole.host.protocol.HypervisorLoad;
 import io.systole.host.protocol.JobFormat;
 import io.systole.host.protocol.ListedDomain;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.migration.Hypervisor;
+import io.systole.control.guest.migration.Hypervisor;
 import io.systole.host.protocol.HypervisorLoad;
 import io.systole.model.GuestKind;
 import java.io.IOException;

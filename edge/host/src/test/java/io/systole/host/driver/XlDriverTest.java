@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.systole.control.definition.DeviceChange;
-import io.systole.control.load.LoadMeter;
-import io.systole.control.migration.Hypervisor;
-import io.systole.control.report.LoadReport;
-import io.systole.control.report.MigrationProgress;
+import io.systole.control.cluster.load.LoadMeter;
+import io.systole.control.cluster.report.LoadReport;
+import io.systole.control.cluster.report.MigrationProgress;
+import io.systole.control.guest.definition.DeviceChange;
+import io.systole.control.guest.migration.Hypervisor;
 import io.systole.host.protocol.HypervisorLoad;
 import io.systole.host.protocol.ListedDomain.Migration;
 import io.systole.model.GuestKind;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.report.LeftoverDomain;
+import io.systole.control.cluster.report.LeftoverDomain;
 import io.systole.host.FakeHost;
 import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;

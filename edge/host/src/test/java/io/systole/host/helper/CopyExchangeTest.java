@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.definition.DefinitionCopy;
-import io.systole.control.definition.DomainHosts;
-import io.systole.control.definition.DomainHosts.Call;
-import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.guest.definition.DefinitionCopy;
+import io.systole.control.guest.definition.DomainHosts;
+import io.systole.control.guest.definition.DomainHosts.Call;
+import io.systole.control.guest.definition.DomainHosts.Verb;
 import io.systole.host.ssh.SshHosts;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.Programs;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.definition.DefinitionChecksum;
+import io.systole.control.guest.definition.DefinitionChecksum;
 import io.systole.host.StandIns;
 import io.systole.host.protocol.ListedDomain;
 import io.systole.host.ssh.SshHosts;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.DomainEditor;
-import io.systole.control.definition.StateCopy;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.DomainEditor;
+import io.systole.control.guest.definition.StateCopy;
 import io.systole.host.files.MountGuard;
 import io.systole.host.state.StateKeeper;
 import io.systole.pacemaker.tools.Programs;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.load.ClusterLoad;
-import io.systole.control.load.HostLoad;
-import io.systole.control.load.LoadMeter;
-import io.systole.control.report.LoadReport;
-import io.systole.control.view.Snapshot;
+import io.systole.control.cluster.load.ClusterLoad;
+import io.systole.control.cluster.load.HostLoad;
+import io.systole.control.cluster.load.LoadMeter;
+import io.systole.control.cluster.report.LoadReport;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.host.FakeHost;
 import io.systole.host.protocol.HypervisorLoad;
 import io.systole.model.NodeName;

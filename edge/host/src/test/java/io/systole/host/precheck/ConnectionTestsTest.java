@@ -2,8 +2,8 @@ package io.systole.host.precheck;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.control.migration.Hypervisor;
-import io.systole.control.migration.PrecheckResult;
+import io.systole.control.guest.migration.Hypervisor;
+import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.definition.DefinitionCopy;
-import io.systole.control.definition.DomainHosts.Call;
-import io.systole.control.definition.DomainHosts.Outcome;
-import io.systole.control.definition.DomainHosts.Reply;
-import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.guest.definition.DefinitionCopy;
+import io.systole.control.guest.definition.DomainHosts.Call;
+import io.systole.control.guest.definition.DomainHosts.Outcome;
+import io.systole.control.guest.definition.DomainHosts.Reply;
+import io.systole.control.guest.definition.DomainHosts.Verb;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.StateCopy;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.StateCopy;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.systole.http.api;
 
 import io.systole.control.Cluster;
-import io.systole.control.execution.OperatedCluster;
-import io.systole.control.history.PastCibs;
+import io.systole.control.past.history.PastCibs;
+import io.systole.control.request.execution.OperatedCluster;
 import io.systole.http.api.ApiResponse.Text;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.model.NodeName;

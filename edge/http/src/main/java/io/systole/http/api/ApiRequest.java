@@ -1,6 +1,6 @@
 package io.systole.http.api;
 
-import io.systole.control.secret.Disclosure;
+import io.systole.control.cluster.secret.Disclosure;
 import java.util.Optional;
 
 /// An HTTP request as the handler of a [Route] sees it, independent of the server library.

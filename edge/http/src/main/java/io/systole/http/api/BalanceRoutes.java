@@ -1,13 +1,13 @@
 package io.systole.http.api;
 
-import io.systole.control.balance.BalanceMove;
-import io.systole.control.balance.BalancePlan;
-import io.systole.control.edit.ResourceSettings;
-import io.systole.control.preview.BalancePlanText;
-import io.systole.control.report.HostReport;
-import io.systole.control.report.LoadReport;
-import io.systole.control.view.ClusterView;
-import io.systole.control.view.Snapshot;
+import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.report.HostReport;
+import io.systole.control.cluster.report.LoadReport;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.request.balance.BalanceMove;
+import io.systole.control.request.balance.BalancePlan;
+import io.systole.control.text.preview.BalancePlanText;
 import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;

@@ -1,10 +1,10 @@
 package io.systole.http.api;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.NameLookup;
-import io.systole.control.request.Depend;
-import io.systole.control.request.Request;
-import io.systole.control.request.Separate;
+import io.systole.control.cluster.edit.NameLookup;
+import io.systole.control.request.change.Depend;
+import io.systole.control.request.change.Request;
+import io.systole.control.request.change.Separate;
 import io.systole.http.api.ApiResponse.Accepted;
 import io.systole.http.api.RequestSubmitter.Outages;
 import io.systole.http.api.Route.Verb;

@@ -1,8 +1,8 @@
 package io.systole.http.api;
 
-import io.systole.control.request.DrainHosts;
-import io.systole.control.request.UndrainHosts;
-import io.systole.control.status.HostStatus;
+import io.systole.control.assessment.status.HostStatus;
+import io.systole.control.request.change.DrainHosts;
+import io.systole.control.request.change.UndrainHosts;
 import io.systole.http.api.ApiResponse.Accepted;
 import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.api.RequestSubmitter.Outages;

@@ -1,11 +1,11 @@
 package io.systole.http.api;
 
-import io.systole.control.load.HostLoad;
-import io.systole.control.risk.ClusterStatus;
-import io.systole.control.risk.Protection.Level;
-import io.systole.control.status.HostStatus;
-import io.systole.control.status.PlacedResource;
-import io.systole.control.trace.Downtime;
+import io.systole.control.assessment.risk.ClusterStatus;
+import io.systole.control.assessment.risk.Protection.Level;
+import io.systole.control.assessment.status.HostStatus;
+import io.systole.control.assessment.status.PlacedResource;
+import io.systole.control.cluster.load.HostLoad;
+import io.systole.control.past.trace.Downtime;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.http.feed.EventCounts;
 import io.systole.scheduler.hostfact.StrayGuest;

@@ -1,8 +1,8 @@
 package io.systole.http.api;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.NameLookup;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.NameLookup;
 import io.systole.model.NodeName;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.systole.http.api;
 
-import io.systole.control.edit.CibValues;
-import io.systole.control.execution.OperatedCluster;
-import io.systole.control.output.Query;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.request.execution.OperatedCluster;
+import io.systole.control.text.output.Query;
 import io.systole.http.client.OutputRequest;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.http.feed.FeedSnapshot;

@@ -1,8 +1,8 @@
 package io.systole.http.api;
 
-import io.systole.control.request.CheckService;
-import io.systole.control.status.PlacedResource;
-import io.systole.control.workflow.ServiceCheck;
+import io.systole.control.assessment.status.PlacedResource;
+import io.systole.control.cluster.workflow.ServiceCheck;
+import io.systole.control.request.change.CheckService;
 import io.systole.http.api.ApiResponse.Accepted;
 import io.systole.http.api.RequestSubmitter.Outages;
 import io.systole.http.api.Route.Verb;

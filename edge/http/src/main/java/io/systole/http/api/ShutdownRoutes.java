@@ -1,9 +1,9 @@
 package io.systole.http.api;
 
 import io.systole.cib.status.ClusterShutdown;
-import io.systole.control.request.CancelShutdown;
-import io.systole.control.request.Request;
-import io.systole.control.request.ShutDownCluster;
+import io.systole.control.request.change.CancelShutdown;
+import io.systole.control.request.change.Request;
+import io.systole.control.request.change.ShutDownCluster;
 import io.systole.http.api.ApiResponse.Accepted;
 import io.systole.http.api.RequestSubmitter.Outages;
 import io.systole.http.api.Route.Verb;

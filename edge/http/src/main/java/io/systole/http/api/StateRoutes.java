@@ -1,9 +1,9 @@
 package io.systole.http.api;
 
-import io.systole.control.edit.Dependencies;
-import io.systole.control.quorum.Votes;
-import io.systole.control.risk.ClusterStatus;
-import io.systole.control.status.PlacedResource;
+import io.systole.control.assessment.risk.ClusterStatus;
+import io.systole.control.assessment.status.PlacedResource;
+import io.systole.control.cluster.edit.Dependencies;
+import io.systole.control.cluster.quorum.Votes;
 import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.feed.ClusterFeed;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.systole.http.api;
 
-import io.systole.control.access.UserRole;
+import io.systole.control.cluster.access.UserRole;
 import java.util.Optional;
 
 /// An authenticated user of the API, who may at least see the cluster.

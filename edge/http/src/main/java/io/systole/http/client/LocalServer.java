@@ -1,6 +1,6 @@
 package io.systole.http.client;
 
-import io.systole.control.secret.Disclosure;
+import io.systole.control.cluster.secret.Disclosure;
 import io.systole.http.client.RemoteException.Reason;
 import io.systole.http.json.JsonReader;
 import io.systole.http.json.MalformedJson;

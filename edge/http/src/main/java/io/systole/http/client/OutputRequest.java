@@ -1,9 +1,9 @@
 package io.systole.http.client;
 
-import io.systole.control.execution.OperatedCluster;
-import io.systole.control.output.AnsiColors;
-import io.systole.control.output.Query;
-import io.systole.control.text.Display;
+import io.systole.control.request.execution.OperatedCluster;
+import io.systole.control.text.format.Display;
+import io.systole.control.text.output.AnsiColors;
+import io.systole.control.text.output.Query;
 import io.systole.http.json.Json;
 import io.systole.model.Tool;
 import java.net.URLEncoder;

@@ -1,7 +1,7 @@
 package io.systole.http.client;
 
-import io.systole.control.report.LeftoverDomain;
-import io.systole.control.report.Reported;
+import io.systole.control.cluster.report.LeftoverDomain;
+import io.systole.control.cluster.report.Reported;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.systole.http.feed;
 
-import io.systole.control.history.PastDecision;
+import io.systole.control.past.history.PastDecision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

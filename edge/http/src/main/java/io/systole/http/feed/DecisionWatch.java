@@ -1,8 +1,8 @@
 package io.systole.http.feed;
 
-import io.systole.control.history.CibUpdate;
-import io.systole.control.history.ClusterHistory;
-import io.systole.control.history.JournalEntry;
+import io.systole.control.past.history.CibUpdate;
+import io.systole.control.past.history.ClusterHistory;
+import io.systole.control.past.history.JournalEntry;
 import io.systole.http.feed.PendingCibs.Arrival;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package io.systole.http.feed;
 
-import io.systole.control.load.HostLoad;
-import io.systole.control.report.PastFencing;
-import io.systole.control.report.TaskFailure;
-import io.systole.control.risk.ClusterStatus;
-import io.systole.control.risk.Protection;
-import io.systole.control.status.HostStatus;
-import io.systole.control.status.HostStatus.DrainStatus;
-import io.systole.control.status.PlacedResource;
+import io.systole.control.assessment.risk.ClusterStatus;
+import io.systole.control.assessment.risk.Protection;
+import io.systole.control.assessment.status.HostStatus;
+import io.systole.control.assessment.status.HostStatus.DrainStatus;
+import io.systole.control.assessment.status.PlacedResource;
+import io.systole.control.cluster.load.HostLoad;
+import io.systole.control.cluster.report.PastFencing;
+import io.systole.control.cluster.report.TaskFailure;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.lang.reflect.RecordComponent;

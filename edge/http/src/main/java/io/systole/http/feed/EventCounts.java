@@ -1,7 +1,7 @@
 package io.systole.http.feed;
 
-import io.systole.control.history.ClusterEvent;
-import io.systole.control.trace.Downtime;
+import io.systole.control.past.history.ClusterEvent;
+import io.systole.control.past.trace.Downtime;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

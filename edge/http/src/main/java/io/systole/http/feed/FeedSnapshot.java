@@ -1,9 +1,9 @@
 package io.systole.http.feed;
 
 import io.systole.cib.document.Element;
-import io.systole.control.risk.ClusterStatus;
-import io.systole.control.view.ClusterView;
-import io.systole.control.view.Snapshot;
+import io.systole.control.assessment.risk.ClusterStatus;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.http.json.Json;
 import java.time.Instant;
 

@@ -1,8 +1,8 @@
 package io.systole.http.feed;
 
-import io.systole.control.history.PastResourceChange;
-import io.systole.control.history.PastResourceChange.Manner;
-import io.systole.control.history.PastResourceChange.Result;
+import io.systole.control.past.history.PastResourceChange;
+import io.systole.control.past.history.PastResourceChange.Manner;
+import io.systole.control.past.history.PastResourceChange.Result;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

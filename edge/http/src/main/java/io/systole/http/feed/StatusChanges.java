@@ -1,8 +1,8 @@
 package io.systole.http.feed;
 
-import io.systole.control.risk.ClusterStatus;
-import io.systole.control.status.HostStatus;
-import io.systole.control.status.PlacedResource;
+import io.systole.control.assessment.risk.ClusterStatus;
+import io.systole.control.assessment.status.HostStatus;
+import io.systole.control.assessment.status.PlacedResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

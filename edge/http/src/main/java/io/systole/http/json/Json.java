@@ -1,6 +1,6 @@
 package io.systole.http.json;
 
-import io.systole.control.status.PlacedResource;
+import io.systole.control.assessment.status.PlacedResource;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.io.StringWriter;

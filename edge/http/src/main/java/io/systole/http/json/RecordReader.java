@@ -1,6 +1,6 @@
 package io.systole.http.json;
 
-import io.systole.control.edit.NameLookup;
+import io.systole.control.cluster.edit.NameLookup;
 import io.systole.model.NodeName;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;

@@ -1,6 +1,6 @@
 package io.systole.pacemaker.handover;
 
-import io.systole.control.comparison.PlanDifference;
+import io.systole.control.past.comparison.PlanDifference;
 import io.systole.model.Policy;
 import io.systole.pacemaker.handover.HandoverResult.Refused;
 import io.systole.pacemaker.tools.PacemakerTools;

@@ -4,8 +4,8 @@ import static io.systole.pacemaker.handover.RunningScheduler.Stock;
 import static io.systole.pacemaker.handover.RunningScheduler.Systole;
 import static io.systole.pacemaker.handover.RunningScheduler.Unknown;
 
-import io.systole.control.report.HostSignals;
-import io.systole.control.risk.UnfinishedExchange;
+import io.systole.control.assessment.risk.UnfinishedExchange;
+import io.systole.control.cluster.report.HostSignals;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.pacemaker.handover.HandoverResult.Done;

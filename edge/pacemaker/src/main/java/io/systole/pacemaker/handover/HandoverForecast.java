@@ -1,8 +1,8 @@
 package io.systole.pacemaker.handover;
 
-import io.systole.control.comparison.ComparisonText;
-import io.systole.control.comparison.PlanComparison;
-import io.systole.control.comparison.PlanDifference;
+import io.systole.control.past.comparison.ComparisonText;
+import io.systole.control.past.comparison.PlanComparison;
+import io.systole.control.past.comparison.PlanDifference;
 import java.util.List;
 
 /// What would happen to the cluster if another scheduler or policy decided.

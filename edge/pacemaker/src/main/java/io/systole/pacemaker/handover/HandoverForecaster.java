@@ -2,8 +2,8 @@ package io.systole.pacemaker.handover;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.comparison.Plan;
-import io.systole.control.comparison.PlanComparison;
+import io.systole.control.past.comparison.Plan;
+import io.systole.control.past.comparison.PlanComparison;
 import io.systole.model.Policy;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;

@@ -1,6 +1,6 @@
 package io.systole.pacemaker.handover;
 
-import io.systole.control.report.HostSignals;
+import io.systole.control.cluster.report.HostSignals;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.systole.pacemaker.handover;
 
-import io.systole.control.risk.UnfinishedExchange;
+import io.systole.control.assessment.risk.UnfinishedExchange;
 import io.systole.model.Policy;
 import java.util.Comparator;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.systole.pacemaker.journal;
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibWriter;
-import io.systole.control.history.CibUpdate;
+import io.systole.control.past.history.CibUpdate;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

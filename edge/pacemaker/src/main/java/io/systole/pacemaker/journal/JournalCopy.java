@@ -1,7 +1,7 @@
 package io.systole.pacemaker.journal;
 
-import io.systole.control.history.JournalEntry;
-import io.systole.control.history.PastCibs;
+import io.systole.control.past.history.JournalEntry;
+import io.systole.control.past.history.PastCibs;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.systole.pacemaker.journal;
 
 import io.systole.cib.patch.CibVersion;
-import io.systole.control.history.JournalEntry;
-import io.systole.control.history.PastCibs;
+import io.systole.control.past.history.JournalEntry;
+import io.systole.control.past.history.PastCibs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

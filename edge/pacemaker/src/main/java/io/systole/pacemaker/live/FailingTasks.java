@@ -1,7 +1,7 @@
 package io.systole.pacemaker.live;
 
-import io.systole.control.report.TaskFailure;
-import io.systole.control.report.TaskStatus;
+import io.systole.control.cluster.report.TaskFailure;
+import io.systole.control.cluster.report.TaskStatus;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.HostSlowness;
 import io.systole.pacemaker.tools.PacemakerTools;

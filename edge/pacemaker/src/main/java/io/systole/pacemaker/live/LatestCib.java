@@ -1,7 +1,7 @@
 package io.systole.pacemaker.live;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.NodeWriteLog;
+import io.systole.control.cluster.edit.NodeWriteLog;
 import io.systole.pacemaker.tools.HostSlowness;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.tools.Wait;

@@ -1,6 +1,6 @@
 package io.systole.pacemaker.tools;
 
-import io.systole.control.quorum.Votes;
+import io.systole.control.cluster.quorum.Votes;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.util.ArrayList;

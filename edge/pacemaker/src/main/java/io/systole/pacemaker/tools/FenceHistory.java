@@ -2,8 +2,8 @@ package io.systole.pacemaker.tools;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.rule.RuleDateParser;
-import io.systole.control.report.FenceAction;
-import io.systole.control.report.PastFencing;
+import io.systole.control.cluster.report.FenceAction;
+import io.systole.control.cluster.report.PastFencing;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.systole.pacemaker.watch;
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
 import io.systole.cib.patch.Patch;
-import io.systole.control.history.CibUpdate;
+import io.systole.control.past.history.CibUpdate;
 import io.systole.pacemaker.wire.Notification;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.systole.pacemaker.watch;
 
-import io.systole.control.history.CibUpdate;
+import io.systole.control.past.history.CibUpdate;
 import io.systole.model.PacemakerVersion;
 import io.systole.pacemaker.libqb.IpcClient;
 import io.systole.pacemaker.libqb.IpcException;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.history.CibUpdate;
-import io.systole.control.history.ClusterHistory;
-import io.systole.control.history.PastDecision;
-import io.systole.control.history.PastResourceChange;
-import io.systole.control.history.PastResourceChange.Manner;
-import io.systole.control.history.PastResourceChange.Result;
+import io.systole.control.past.history.CibUpdate;
+import io.systole.control.past.history.ClusterHistory;
+import io.systole.control.past.history.PastDecision;
+import io.systole.control.past.history.PastResourceChange;
+import io.systole.control.past.history.PastResourceChange.Manner;
+import io.systole.control.past.history.PastResourceChange.Result;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.io.StringReader;

@@ -5,7 +5,7 @@ import io.systole.cib.document.TreeEdit;
 import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.edit.CibValues;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.SystoleVersion;

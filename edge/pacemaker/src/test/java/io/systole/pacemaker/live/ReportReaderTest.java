@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.migration.PrecheckReport;
-import io.systole.control.migration.PrecheckResult;
-import io.systole.control.report.MigrationProblem;
-import io.systole.control.report.MissedPrecheck;
+import io.systole.control.cluster.report.MigrationProblem;
+import io.systole.control.cluster.report.MissedPrecheck;
+import io.systole.control.guest.migration.PrecheckReport;
+import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import java.io.StringReader;

@@ -2,8 +2,8 @@ package io.systole.pacemaker.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.control.quorum.QuorumLoss;
-import io.systole.control.quorum.ShutdownSafety;
+import io.systole.control.cluster.quorum.QuorumLoss;
+import io.systole.control.cluster.quorum.ShutdownSafety;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Map;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.report.FenceAction;
-import io.systole.control.report.ReportType;
+import io.systole.control.cluster.report.FenceAction;
+import io.systole.control.cluster.report.ReportType;
 import io.systole.pacemaker.tools.Programs.Result;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.history.CibUpdate;
+import io.systole.control.past.history.CibUpdate;
 import io.systole.model.PacemakerVersion;
 import io.systole.pacemaker.libqb.Libqb;
 import io.systole.pacemaker.watch.FakeCibManager.Chapter;

@@ -1,10 +1,10 @@
 package io.systole.bench.balance;
 
-import io.systole.control.balance.AutoBalance;
-import io.systole.control.load.ClusterLoad;
-import io.systole.control.load.LoadLimits;
-import io.systole.control.load.LoadMeter;
-import io.systole.control.report.LoadReport;
+import io.systole.control.cluster.load.ClusterLoad;
+import io.systole.control.cluster.load.LoadLimits;
+import io.systole.control.cluster.load.LoadMeter;
+import io.systole.control.cluster.report.LoadReport;
+import io.systole.control.request.balance.AutoBalance;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.systole.random.definition;
 
-import io.systole.control.replication.CopyRepairer;
-import io.systole.control.replication.DefinitionHelper;
-import io.systole.control.replication.GuestFollower;
-import io.systole.control.report.TaskStatus;
+import io.systole.control.cluster.report.TaskStatus;
+import io.systole.control.guest.replication.CopyRepairer;
+import io.systole.control.guest.replication.DefinitionHelper;
+import io.systole.control.guest.replication.GuestFollower;
 import io.systole.model.NodeName;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedTime;

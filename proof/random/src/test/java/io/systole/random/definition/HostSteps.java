@@ -1,7 +1,7 @@
 package io.systole.random.definition;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package io.systole.random.definition;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.status.DefinitionVersion;
-import io.systole.control.definition.DefinitionCopy;
-import io.systole.control.definition.DomainHosts;
-import io.systole.control.definition.DomainHosts.Reply;
+import io.systole.control.guest.definition.DefinitionCopy;
+import io.systole.control.guest.definition.DomainHosts;
+import io.systole.control.guest.definition.DomainHosts.Reply;
 import io.systole.model.NodeName;
 import io.systole.simulated.SimulatedCluster;
 import java.io.IOException;

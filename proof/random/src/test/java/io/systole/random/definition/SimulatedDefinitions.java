@@ -1,9 +1,9 @@
 package io.systole.random.definition;
 
 import io.systole.cib.document.Element;
-import io.systole.control.definition.DefinitionCopy;
-import io.systole.control.edit.DefinitionNotes;
-import io.systole.control.replication.DefinitionHelper;
+import io.systole.control.cluster.edit.DefinitionNotes;
+import io.systole.control.guest.definition.DefinitionCopy;
+import io.systole.control.guest.replication.DefinitionHelper;
 import io.systole.model.NodeName;
 import io.systole.simulated.ActualResources;
 import io.systole.simulated.SimulatedCluster;

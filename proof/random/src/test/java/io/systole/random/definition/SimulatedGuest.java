@@ -2,9 +2,9 @@ package io.systole.random.definition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.DomainComparison;
-import io.systole.control.definition.StateCopy;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.DomainComparison;
+import io.systole.control.guest.definition.StateCopy;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.systole.random.definition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.control.definition.Definition;
-import io.systole.control.definition.DomainHosts;
-import io.systole.control.definition.DomainHosts.Call;
-import io.systole.control.definition.DomainHosts.Outcome;
-import io.systole.control.definition.DomainHosts.Reply;
+import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.DomainHosts;
+import io.systole.control.guest.definition.DomainHosts.Call;
+import io.systole.control.guest.definition.DomainHosts.Outcome;
+import io.systole.control.guest.definition.DomainHosts.Reply;
 import io.systole.model.NodeName;
 import io.systole.simulated.SimulatedCluster;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibValues;
-import io.systole.control.edit.DefinitionNotes;
-import io.systole.control.edit.ResourceRelease;
-import io.systole.control.edit.ResourceSettings;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.DefinitionNotes;
+import io.systole.control.cluster.edit.ResourceRelease;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.model.NodeName;
 import io.systole.random.definition.SimulatedDefinitions;
 import io.systole.random.definition.SimulatedGuest;

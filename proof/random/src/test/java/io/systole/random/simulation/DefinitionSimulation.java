@@ -1,8 +1,8 @@
 package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.Drain;
-import io.systole.control.edit.TargetRole;
+import io.systole.control.cluster.edit.Drain;
+import io.systole.control.cluster.edit.TargetRole;
 import io.systole.model.NodeName;
 import io.systole.random.Documents;
 import io.systole.random.definition.StepFault;

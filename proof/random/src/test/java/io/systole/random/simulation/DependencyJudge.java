@@ -1,6 +1,6 @@
 package io.systole.random.simulation;
 
-import io.systole.control.edit.CibValues;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.simulated.AgentCall;

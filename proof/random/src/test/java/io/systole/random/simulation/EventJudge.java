@@ -1,10 +1,10 @@
 package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
-import io.systole.control.history.ClusterEvent;
-import io.systole.control.history.ClusterEventFinder;
-import io.systole.control.trace.HostEvent;
-import io.systole.control.workflow.FailedCheckNotes;
+import io.systole.control.cluster.workflow.FailedCheckNotes;
+import io.systole.control.past.history.ClusterEvent;
+import io.systole.control.past.history.ClusterEventFinder;
+import io.systole.control.past.trace.HostEvent;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.simulated.AgentCall;

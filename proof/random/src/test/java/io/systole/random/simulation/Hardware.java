@@ -2,10 +2,10 @@ package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.MemoryReport;
-import io.systole.control.edit.CibValues;
-import io.systole.control.facts.CompatibilityNotes;
-import io.systole.control.facts.GuestNeeds;
-import io.systole.control.report.HostPlatform;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.report.HostPlatform;
+import io.systole.control.guest.facts.CompatibilityNotes;
+import io.systole.control.guest.facts.GuestNeeds;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.simulated.SimulatedCluster;

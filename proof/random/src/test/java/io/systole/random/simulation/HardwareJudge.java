@@ -2,8 +2,8 @@ package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.MemoryReport;
-import io.systole.control.edit.CibValues;
-import io.systole.control.report.HostPlatform;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.report.HostPlatform;
 import io.systole.model.Behavior;
 import io.systole.model.NodeName;
 import io.systole.model.Task;

@@ -3,9 +3,9 @@ package io.systole.random.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.history.ClusterEvent;
-import io.systole.control.status.PlacedResource.State;
-import io.systole.control.trace.HostEvent;
+import io.systole.control.assessment.status.PlacedResource.State;
+import io.systole.control.past.history.ClusterEvent;
+import io.systole.control.past.trace.HostEvent;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package io.systole.random.simulation;
 
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.OutdatedDisk;
-import io.systole.control.definition.DeviceChange;
-import io.systole.control.replication.DefinitionHelper;
+import io.systole.control.guest.definition.DeviceChange;
+import io.systole.control.guest.replication.DefinitionHelper;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.util.List;

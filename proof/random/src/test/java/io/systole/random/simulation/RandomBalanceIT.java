@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.balance.BalanceMove;
-import io.systole.control.balance.BalancePlan;
-import io.systole.control.edit.ResourceSettings;
-import io.systole.control.view.ClusterView;
-import io.systole.control.view.Snapshot;
-import io.systole.control.workflow.PendingChanges;
+import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.workflow.PendingChanges;
+import io.systole.control.request.balance.BalanceMove;
+import io.systole.control.request.balance.BalancePlan;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.simulated.SimulatedCluster;

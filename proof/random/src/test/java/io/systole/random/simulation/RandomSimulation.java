@@ -1,6 +1,6 @@
 package io.systole.random.simulation;
 
-import io.systole.control.edit.Drain;
+import io.systole.control.cluster.edit.Drain;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;

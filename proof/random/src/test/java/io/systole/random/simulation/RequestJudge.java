@@ -1,7 +1,7 @@
 package io.systole.random.simulation;
 
-import io.systole.control.view.ClusterView;
-import io.systole.control.view.HostState;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.HostState;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.simulated.SimulatedCluster;

@@ -1,11 +1,11 @@
 package io.systole.random.simulation;
 
-import io.systole.control.risk.ClusterStatus;
-import io.systole.control.risk.Protection;
-import io.systole.control.status.HostStatus;
-import io.systole.control.status.PlacedResource;
-import io.systole.control.view.ClusterView;
-import io.systole.control.view.Snapshot;
+import io.systole.control.assessment.risk.ClusterStatus;
+import io.systole.control.assessment.risk.Protection;
+import io.systole.control.assessment.status.HostStatus;
+import io.systole.control.assessment.status.PlacedResource;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;

@@ -1,0 +1,176 @@
+package io.systole.control.assessment.risk;
+
+import io.systole.cib.status.FailedCheck;
+import io.systole.control.assessment.status.NextStep;
+import io.systole.control.cluster.report.Autostart;
+import io.systole.control.cluster.report.LeftoverDomain;
+import io.systole.control.cluster.report.VmFinding;
+import io.systole.control.guest.migration.VmFindings;
+import io.systole.model.GuestLimits;
+import io.systole.model.NameList;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.hostfact.StrayGuest;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// A risk to a guest that its resource agent misses: a second copy, a dead service, or a fault in its definition.
+sealed interface GuestRisk extends Risk {
+
+    record Stray(StrayGuest guest) implements GuestRisk {
+        static Stream<Risk> find(AssessedCluster cluster, Predicate<StrayGuest> which) {
+            return cluster.observed().strays().stream().filter(which).map(Stray::new);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(guest.resource() + " " + guest.finding(), guest.advice());
+        }
+    }
+
+    /// A resource that the histories show on several hosts, outside a migration.
+    record ActiveTwice(Reason.ActiveTwice twice, Why why) implements GuestRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            var found = new ArrayList<Risk>();
+            for (PrimitiveState state : cluster.observed().primitives())
+                if (state.nodes().size() > 1 && state.migration().route().isEmpty())
+                    for (Why why : cluster.plan().why(state.id()))
+                        for (Reason reason : Cause.reasons(why.causes()))
+                            if (reason instanceof Reason.ActiveTwice it
+                                    && it.resource().equals(why.outcome().name()))
+                                found.add(new ActiveTwice(it, why));
+            return found.stream().distinct();
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(
+                    "%s runs on %s at once"
+                            .formatted(twice.resource(), NameList.and(twice.nodes())),
+                    (twice.vm()
+                                    ? "Its disk may be damaged: check its file systems. Usually the hypervisor's autostart has started the second copy, so turn that off on each host. "
+                                    : "Its data may be damaged. Find out what has started it outside the cluster. ")
+                            + why.what());
+        }
+    }
+
+    record Unhealthy(FailedCheck check) implements GuestRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            return cluster.observed().failedChecks().stream().map(Unhealthy::new);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(check.describe(), check.advice());
+        }
+
+        @Override
+        public Description summarize(AssessedCluster cluster) {
+            var others =
+                    cluster.observed().failedChecks().stream()
+                            .filter(it -> !it.equals(check))
+                            .map(FailedCheck::resource)
+                            .toList();
+            String more =
+                    others.isEmpty()
+                            ? ""
+                            : "; " + Description.subject(others, "is", "are") + " unhealthy, too";
+            return new Description(check.describe() + more, check.advice());
+        }
+
+        @Override
+        public Stream<ClusterProblem> problems(AssessedCluster cluster) {
+            return ClusterProblem.ofStates(cluster, List.of(check.resource()));
+        }
+    }
+
+    /// @param subjects each is a VM or host with the kind of finding, such as `web.local-disk`
+    record Found(VmFinding finding, List<String> subjects) implements GuestRisk {
+        static Stream<Risk> find(AssessedCluster cluster, Finding.Severity severity) {
+            var found =
+                    VmFindings.of(cluster.snapshot()).stream()
+                            .filter(it -> severityOf(it.kind()) == severity);
+            return Risk.alike(found, VmFinding::commonPart)
+                    .map(it ->
+                            new Found(
+                                    VmFinding.merged(it).getFirst(),
+                                    it.stream().map(Found::subject).distinct().toList()));
+        }
+
+        private static Finding.Severity severityOf(VmFinding.Kind kind) {
+            if (kind.isDanger()) return Finding.Severity.DANGER;
+            return kind.isAdvice() ? Finding.Severity.ADVICE : Finding.Severity.WARNING;
+        }
+
+        private static String subject(VmFinding it) {
+            String name = it.resource().equals(VmFinding.ALL) ? it.where() : it.resource();
+            return name + "." + it.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(finding.sentence(), finding.advice());
+        }
+
+        @Override
+        public Description summarize(AssessedCluster cluster) {
+            return new Description(finding.describe(), finding.advice());
+        }
+    }
+
+    record StartsAtBoot(Autostart autostart) implements GuestRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            return cluster.snapshot().reports().prechecks().autostarts().stream()
+                    .map(StartsAtBoot::new);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(
+                    autostart.describe(),
+                    "It would then run twice. Only the cluster may start it. On %s:"
+                            .formatted(autostart.host()),
+                    NextStep.of(autostart));
+        }
+    }
+
+    record Leftover(LeftoverDomain domain) implements GuestRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            return cluster.leftovers().stream().map(Leftover::new);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(domain.what(), domain.remedy() + ":", NextStep.of(domain));
+        }
+
+        @Override
+        public Description summarize(AssessedCluster cluster) {
+            return new Description(
+                    switch (domain.kind()) {
+                        case SUSPENDED -> domain.resource() + " is suspended on " + domain.host();
+                        case LEFTOVER ->
+                                domain.resource() + " has a second domain on " + domain.host();
+                    },
+                    "`systole why %s` suggests a fix.".formatted(domain.resource()));
+        }
+    }
+
+    /// The capabilities that the VMs' hypervisor lacks.
+    record Limited(GuestLimits limits) implements GuestRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            return GuestLimits.of(cluster.guests(_ -> true), cluster.observed()::guestKind).stream()
+                    .map(Limited::new);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(limits.sentence(), limits.consequences());
+        }
+    }
+}

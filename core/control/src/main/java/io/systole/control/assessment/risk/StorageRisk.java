@@ -1,0 +1,106 @@
+package io.systole.control.assessment.risk;
+
+import io.systole.control.assessment.status.PlacedResource;
+import io.systole.control.cluster.edit.DependencyGraph;
+import io.systole.model.NameList;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.scheduler.storage.Replication;
+import io.systole.scheduler.storage.StorageOutage;
+import io.systole.simulator.remedy.RemedyFactory;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Storage that does not answer, has only one current copy, or endangers all hosts although no VM needs it.
+sealed interface StorageRisk extends Risk {
+
+    record Away(StorageOutage outage) implements StorageRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            return cluster.storageOutages().stream()
+                    .filter(_ -> !cluster.isShutDown())
+                    .map(Away::new);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            if (cluster.snapshot().policy() != Policy.CONTINUITY)
+                return new Description(
+                        outage.storage() + " does not answer on any host",
+                        "Bring back its server or network. The policy pacemaker stops what uses it, and fences each host where that fails. The policy continuity waits instead.",
+                        cluster.checked(_ -> RemedyFactory.continuity()));
+            String users =
+                    outage.users().isEmpty()
+                            ? ""
+                            : "What uses it (%s) is frozen, and then goes on by itself. "
+                                    .formatted(NameList.and(outage.users()));
+            return new Description(
+                    outage.describe(),
+                    "This is an emergency: bring back its server or network. %sDon't clean up."
+                            .formatted(users));
+        }
+    }
+
+    record Suspected(StorageOutage outage) implements StorageRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            return cluster.observed().storageOutages().stream()
+                    .filter(it -> it.stage() == StorageOutage.Stage.ASKING)
+                    .map(Suspected::new);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(outage.describe(), "`systole status --watch` shows the answer.");
+        }
+    }
+
+    record LastCopy(Replication copies) implements StorageRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            return cluster.observed().replications().stream()
+                    .filter(it -> it.isBehind() && it.current().size() == 1)
+                    .map(LastCopy::new);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(
+                    copies.describe(),
+                    "Keep %s on. %s".formatted(copies.current().getFirst(), copies.advice()));
+        }
+    }
+
+    record UnusedMount(List<String> subjects) implements StorageRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            var graph = new DependencyGraph(cluster.snapshot().cib());
+            return Risk.ifAny(
+                    cluster.resources().stream()
+                            .map(PlacedResource::id)
+                            .filter(it -> graph.isCloned(it) && isNetworkMount(it, cluster))
+                            .filter(it ->
+                                    cluster.observed().fencesAfterFailedStop(it)
+                                            && !graph.isNeeded(it))
+                            .toList(),
+                    UnusedMount::new);
+        }
+
+        private static boolean isNetworkMount(String id, AssessedCluster cluster) {
+            return cluster.snapshot().cib().resources().primitives(id).stream()
+                            .anyMatch(it -> it.agent().type().equals("Filesystem"))
+                    && cluster.parameters(id + ":0")
+                            .map(it -> it.getOrDefault("fstype", ""))
+                            .anyMatch(it -> it.matches("nfs4?|cifs|smb.*|glusterfs|ceph"));
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(
+                    "a failed stop of %s, which no VM depends on, would fence each host"
+                            .formatted(NameList.or(subjects)),
+                    "While its server is away, it can't be unmounted on any host. With on-fail=block for its stop, the VMs keep running. If VMs do have disks there, order and colocate them with it instead.",
+                    cluster.checked(all ->
+                            subjects.stream()
+                                    .flatMap(it ->
+                                            all.blockAfterFailedStop(
+                                                    it, cluster.operationId(it, Task.STOP)))));
+        }
+    }
+}

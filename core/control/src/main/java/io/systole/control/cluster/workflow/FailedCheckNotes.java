@@ -1,0 +1,86 @@
+package io.systole.control.cluster.workflow;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.OperationHistories;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.scheduler.migrationhistory.ArrivalMonitor;
+import io.systole.scheduler.service.ServiceHealth;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/// Reads and writes the meta-attributes that mark VMs whose service check has failed. The script `check-guest` writes most of
+/// these notes; this class adds the failures that only an operation history shows, and removes outdated notes.
+public final class FailedCheckNotes {
+
+    private FailedCheckNotes() {}
+
+    /// Returns all noted failures, including those of VMs that have stopped since.
+    public static List<FailedCheck> noted(Element document) {
+        return ResourceSettings.all(document)
+                .flatMap(resource ->
+                        resource.children("meta_attributes")
+                                .flatMap(block -> block.children("nvpair"))
+                                .filter(pair ->
+                                        pair.attribute("name", "").equals(FailedCheck.ATTRIBUTE))
+                                .flatMap(pair ->
+                                        FailedCheck.parse(
+                                                resource.id(), pair.attribute("value", ""))
+                                                .stream()))
+                .toList();
+    }
+
+    public static Element with(Element document, FailedCheck failure) {
+        return ResourceSettings.with(
+                document, failure.resource(), FailedCheck.ATTRIBUTE, failure.format());
+    }
+
+    /// Removes the notes about all parts of the resource.
+    public static Element without(Element document, String resource) {
+        Element changed = document;
+        for (String part : ResourceSettings.primitives(document, resource))
+            changed = ResourceSettings.without(changed, part, FailedCheck.ATTRIBUTE);
+        return changed;
+    }
+
+    /// Whether any note exists, or a history has a failed check after a migration. Only then can [#due] find a change. This
+    /// test does not run the scheduler.
+    public static boolean exist(Element document) {
+        var histories = OperationHistories.of(document);
+        return !noted(document).isEmpty()
+                || histories.nodes().stream()
+                        .flatMap(host -> histories.on(host).values().stream())
+                        .flatMap(List::stream)
+                        .anyMatch(it -> it.hasFailed() && ArrivalMonitor.isResult(it));
+    }
+
+    /// Returns the CIB with the notes that the histories call for, or empty if they are up to date.
+    public static Optional<Element> due(Snapshot cluster) {
+        Element changed = cluster.document();
+        // `staleNotes` maps each VM with a missing or outdated note to the failure that the note
+        // should record, or to empty if the note should be removed.
+        for (var note : cluster.observe().staleNotes().entrySet())
+            changed =
+                    note.getValue().isPresent()
+                            ? with(changed, note.getValue().get())
+                            : without(changed, note.getKey());
+        return Optional.of(changed)
+                .filter(it -> !CibValues.hasSameConfiguration(it, cluster.document()));
+    }
+
+    /// Whether a VM with a service check is moving, or has yet to be checked where it has arrived.
+    public static boolean isAnyAwaited(ClusterView view, Collection<String> vms) {
+        var observed = view.snapshot().observe();
+        return !view.isSettled()
+                && vms.stream()
+                        .filter(it ->
+                                observed.metaAttribute(it, ServiceHealth.CHECK)
+                                        .or(() -> observed.metaAttribute(it, ArrivalMonitor.NAME))
+                                        .isPresent())
+                        .anyMatch(it -> !view.isSettled(it));
+    }
+}

@@ -1,5 +1,0 @@
-/// Compares two plans for one CIB: those of two schedulers, or of two policies.
-@NullMarked
-package io.systole.control.comparison;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Parses, compares and edits VM definitions (libvirt domain XML and xl files), and has the interface to the hosts that store
-/// them.
-@NullMarked
-package io.systole.control.definition;
-
-import org.jspecify.annotations.NullMarked;

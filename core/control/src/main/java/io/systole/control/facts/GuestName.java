@@ -1,6 +1,0 @@
-package io.systole.control.facts;
-
-/// The name of the domain that belongs to a VM resource on one host.
-///
-/// @param isHidden the resource agent on this host would miss the domain, because it looks for another name or for none
-public record GuestName(String domain, boolean isHidden) {}

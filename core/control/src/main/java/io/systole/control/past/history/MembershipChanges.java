@@ -1,0 +1,155 @@
+package io.systole.control.past.history;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.patch.CibVersion;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.past.trace.HostEvent;
+import io.systole.control.past.trace.HostEvent.Kind;
+import io.systole.control.past.trace.PresentNames;
+import io.systole.control.past.trace.ResourceTraces;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Derives [HostEvent]s from a series of CIBs. One CIB is not enough, because a fenced host looks like one that has left cleanly.
+final class MembershipChanges {
+    private enum State {
+        ONLINE,
+        /// The host has vanished without a shutdown, and has not been fenced yet.
+        LOST,
+        OFF
+    }
+
+    private final Map<NodeName, State> states = new HashMap<>();
+
+    /// The latest CIB in which each host was online.
+    private final Map<NodeName, Element> lastOnline = new HashMap<>();
+
+    /// When each host last had an operation or an event. Its loss is not dated earlier than that.
+    private final Map<NodeName, Instant> lastHeard = new HashMap<>();
+
+    /// How long Corosync takes to give up a silent host, as the latest CIB with that value says.
+    private Duration lossDelay = Duration.ZERO;
+
+    private final ResourceTraces traces;
+
+    MembershipChanges(ResourceTraces traces) {
+        this.traces = traces;
+    }
+
+    void retain(PresentNames present) {
+        states.keySet().retainAll(present.hosts());
+        lastOnline.keySet().retainAll(present.hosts());
+        lastHeard.keySet().retainAll(present.hosts());
+    }
+
+    void heardOf(NodeName host, Instant at) {
+        lastHeard.put(host, at);
+    }
+
+    /// Advances to the next CIB, and returns the events since the previous one. The first state of a host is no event.
+    List<HostEvent> in(Element document, Instant at) {
+        lossDelay = LossDelay.of(document).orElse(lossDelay);
+        var events = new ArrayList<HostEvent>();
+        for (Element entry : document.grandchildren("status", "node_state").toList()) {
+            if (LenientParser.isTrue(entry.attribute("remote_node", ""))) continue;
+            var host = new NodeName(entry.attribute("uname", entry.id()));
+            State was = states.get(host);
+            State is = isRecordedAsDown(entry) ? State.OFF : state(document, host, was);
+            states.put(host, is);
+            if (is == State.ONLINE) lastOnline.put(host, document);
+            if (is == was || was == null) continue;
+            Kind kind =
+                    switch (is) {
+                        case ONLINE -> Kind.JOINED;
+                        case LOST -> Kind.LOST;
+                        case OFF ->
+                                was == State.LOST || isWrittenAfterFencing(entry)
+                                        ? Kind.FENCED
+                                        : Kind.LEFT;
+                    };
+            // Only a host that goes down without a shutdown takes resources with it.
+            boolean isSudden = was == State.ONLINE && kind != Kind.LEFT;
+            List<String> resources = isSudden ? ranOn(host) : List.of();
+            // The CIB may show the fencing first, so that is a loss, too, if resources went down.
+            Instant when = kind == Kind.LOST || !resources.isEmpty() ? silentSince(host, at) : at;
+            heardOf(host, when);
+            events.add(
+                    new HostEvent(
+                            Optional.of(CibVersion.of(document).toString()),
+                            when,
+                            host,
+                            kind,
+                            resources,
+                            Optional.empty()));
+        }
+        return events;
+    }
+
+    /// Dates the loss of a host back to when the host fell silent. The other hosts can't change the CIB until Corosync gives the
+    /// silent host up, even if they have fenced it already.
+    private Instant silentSince(NodeName host, Instant noticed) {
+        Instant silent = noticed.minus(lossDelay);
+        Instant heard = lastHeard.getOrDefault(host, silent);
+        return heard.isAfter(silent) ? heard : silent;
+    }
+
+    /// Returns the host's state in this CIB.
+    ///
+    /// @param was its state in the previous CIB; null if no CIB has shown the host yet
+    private State state(Element document, NodeName host, @Nullable State was) {
+        if (CibValues.isOnline(document, host)) return State.ONLINE;
+        if (CibValues.hasLeft(document, host) || was == State.OFF) return State.OFF;
+        // The state stays as it was in two cases. If the host is still a member, only its
+        // controller has ended, and its resources keep running. And the CIB of a starting
+        // Pacemaker says nothing about any host.
+        if (CibValues.isMember(document, host) || isOfStartingPacemaker(document))
+            return was == null ? State.OFF : was;
+        // A host that was shutting down and had no resources left has gone on purpose.
+        boolean wasLeaving =
+                was == State.ONLINE
+                        && CibValues.isShuttingDown(lastOnline.getOrDefault(host, document), host)
+                        && ranOn(host).isEmpty();
+        return wasLeaving ? State.OFF : State.LOST;
+    }
+
+    /// Returns whether the CIB is from a Pacemaker that has just started. Such a CIB has no state of any host, not even the local
+    /// one.
+    private static boolean isOfStartingPacemaker(Element document) {
+        return !CibValues.isAnyHostOnline(document)
+                && document.children("status")
+                        .flatMap(Element::selfAndDescendants)
+                        .noneMatch(it -> it.is("lrm"));
+    }
+
+    /// Returns whether the host has not joined the cluster, and is not expected to. This overrides [CibValues#isOnline],
+    /// which is true for a moment after a fencing, and before a host has joined.
+    private static boolean isRecordedAsDown(Element state) {
+        return state.attribute("join", "").equals("down")
+                && state.attribute("expected", "").equals("down");
+    }
+
+    /// Returns whether Pacemaker has written the state because of a fencing. `crm-debug-origin` names the function that
+    /// wrote it.
+    private static boolean isWrittenAfterFencing(Element state) {
+        String origin = state.attribute("crm-debug-origin", "");
+        return origin.contains("stonith") || origin.contains("fenc");
+    }
+
+    /// Returns the uncloned resources that ran on the host when it was last online, without the leftovers of migrations.
+    private List<String> ranOn(NodeName host) {
+        Element document = Objects.requireNonNull(lastOnline.get(host));
+        return traces.runningOn(host).stream()
+                .filter(CibReader.fromTree(document).resources().unclonedPrimitives()::contains)
+                .toList();
+    }
+}

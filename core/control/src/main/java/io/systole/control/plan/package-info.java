@@ -1,5 +1,0 @@
-/// Combines several requests: the turns of a maintenance run, and requests with simulated failures.
-@NullMarked
-package io.systole.control.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Models Corosync's votes, and decides whether the quorum holds without some hosts.
-@NullMarked
-package io.systole.control.quorum;
-
-import org.jspecify.annotations.NullMarked;

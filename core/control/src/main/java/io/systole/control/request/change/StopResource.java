@@ -1,0 +1,63 @@
+package io.systole.control.request.change;
+
+import io.systole.cib.document.Element;
+import io.systole.control.cluster.edit.ActiveOnHost;
+import io.systole.control.cluster.edit.NameLookup;
+import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.edit.TargetRole;
+import io.systole.control.cluster.view.ClusterView;
+import java.time.Instant;
+import java.util.Optional;
+
+/// The request of `systole stop`, which stops a resource until it is started again on request.
+public record StopResource(String resource) implements ResourceRequest {
+    @Override
+    public Element in(Element document, Instant now) {
+        return TargetRole.stopped(ResourceSettings.withoutReason(document, resource), resource);
+    }
+
+    @Override
+    public Optional<String> objection(Element document) {
+        return TargetRole.isStopped(document, resource)
+                ? Optional.of(resource + " is stopped on request already.")
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<RequestRefusal> refusal(ChangePlan plan) {
+        return RefusalReasons.whyNotStopped(plan, resource);
+    }
+
+    @Override
+    public Optional<String> stopped() {
+        return Optional.of(resource);
+    }
+
+    @Override
+    public boolean isConsent() {
+        return true;
+    }
+
+    @Override
+    public Progress progress(ClusterView view) {
+        var hosts = ActiveOnHost.hosts(view.document(), resource);
+        if (hosts.isEmpty())
+            return new Progress.Done(
+                    "%s is stopped. To start it: systole start %s".formatted(resource, resource));
+        return view.isSettled(resource) && !view.awaitsRetry()
+                ? new Progress.Blocked(
+                        "%s still runs on %s. `systole why %s` explains why."
+                                .formatted(resource, NameLookup.list(hosts), resource))
+                : new Progress.UnderWay("");
+    }
+
+    @Override
+    public String command() {
+        return "systole stop " + resource;
+    }
+
+    @Override
+    public String continuationMessage() {
+        return "The stop continues. `systole status` shows the progress.";
+    }
+}

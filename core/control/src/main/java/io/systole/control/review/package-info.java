@@ -1,5 +1,0 @@
-/// Finds in the scheduler's saved inputs which resources were interrupted, why, and what `continuity` would have done.
-@NullMarked
-package io.systole.control.review;
-
-import org.jspecify.annotations.NullMarked;

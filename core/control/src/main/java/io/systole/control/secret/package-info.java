@@ -1,5 +1,0 @@
-/// Masks the passwords and other secrets in the configuration, and restores them.
-@NullMarked
-package io.systole.control.secret;
-
-import org.jspecify.annotations.NullMarked;

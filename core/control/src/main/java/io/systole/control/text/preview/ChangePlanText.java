@@ -1,0 +1,166 @@
+package io.systole.control.text.preview;
+
+import io.systole.control.cluster.report.HostPlatform;
+import io.systole.control.cluster.report.MigrationProblem;
+import io.systole.control.cluster.report.MissedPrecheck;
+import io.systole.control.request.change.AwaitedDiskJobs;
+import io.systole.control.request.change.ChangePlan;
+import io.systole.control.request.change.DrainHosts;
+import io.systole.control.request.change.GuestLosses;
+import io.systole.control.request.change.Request;
+import io.systole.control.request.change.ShutDownCluster;
+import io.systole.control.request.change.UndrainHosts;
+import io.systole.control.text.format.Display;
+import io.systole.control.text.format.ImpactText;
+import io.systole.control.text.format.WrappedText;
+import io.systole.model.NameList;
+import io.systole.scheduler.hostfact.MemoryShortfall;
+import io.systole.scheduler.observe.RunningMigration;
+import io.systole.scheduler.transfer.TransferMode;
+import io.systole.simulator.remedy.AdvisedImpact;
+import io.systole.simulator.remedy.Advisor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A [ChangePlan] in words: what moves, what is interrupted, and the warnings that go with it.
+public record ChangePlanText(ChangePlan plan) {
+    /// Returns the warnings and remarks that accompany the plan, as sentences.
+    public List<String> notes(Request request) {
+        var notes = new ArrayList<String>();
+        ChangePlan.cancelled(plan.before(), plan.changed())
+                .forEach(it -> notes.add(cancellation(it)));
+        plan.overriddenPins().forEach(it -> notes.add(it.describe()));
+        plan.problems().forEach(it -> notes.add(it.sentence()));
+        warningsBeside(request.defects(plan)).forEach(it -> notes.add(it.sentence()));
+        postCopyWarnings().forEach(notes::add);
+        awaitedJobs().forEach(notes::add);
+        capacityWarnings().forEach(notes::add);
+        new GuestLosses(plan).warnings().forEach(notes::add);
+        if (request.needsPrechecks())
+            MissedPrecheck.warnings(plan.missedPrechecks()).forEach(it -> notes.add(it.sentence()));
+        if (request instanceof DrainHosts drain && !plan.after().observe().isAllOnStandby()) {
+            DrainForecast.duration(List.of(plan)).ifPresent(notes::add);
+            drain.neededHosts(plan).map(RefusalText::of).forEach(notes::add);
+        }
+        if (request instanceof UndrainHosts(var hosts, var isAlone) && !isAlone)
+            notes.addAll(DrainForecast.leftElsewhere(plan, hosts));
+        notes.addAll(request.notes(plan));
+        plan.addedDangers(request).forEach(it -> notes.add("New danger: " + it + "."));
+        return notes;
+    }
+
+    /// Returns the non-blocking problems of the same VMs and hosts as `defects`, so that the operator can repair all at once.
+    private Stream<MigrationProblem> warningsBeside(List<MigrationProblem> defects) {
+        return plan.before().reports().prechecks().problems().stream()
+                .filter(it -> !it.blocks())
+                .filter(it ->
+                        defects.stream()
+                                .anyMatch(defect ->
+                                        defect.resource().equals(it.resource())
+                                                && defect.host().equals(it.host())));
+    }
+
+    /// Returns a note for each migration that has to wait for a backup or a block job.
+    public Stream<String> awaitedJobs() {
+        return new AwaitedDiskJobs(plan).notes();
+    }
+
+    /// Returns a warning for each host that the plan overfills or that is incompatible with its new guest, and for the hosts that have not reported what they offer.
+    public Stream<String> capacityWarnings() {
+        var warnings = new ArrayList<String>();
+        plan.schedule()
+                .overfills()
+                .forEach(it ->
+                        warnings.add(
+                                MemoryShortfall.describeOverfills(List.of(it))
+                                        + ". Guests may then be killed, or fail to start there."));
+        var live = plan.impact().live();
+        for (var move : live)
+            for (var defect :
+                    plan.before()
+                            .observe()
+                            .unfitTargets(move.resource())
+                            .getOrDefault(move.to(), List.of()))
+                if (defect.defect().endsWithBoot())
+                    warnings.add(
+                            "%s migrates to %s although %s."
+                                    .formatted(
+                                            move.resource(), move.to(), defect.describe("there")));
+        var unmeasured =
+                plan.before().observe().memory().unchecked().stream()
+                        .filter(host -> live.stream().anyMatch(it -> it.to().equals(host)))
+                        .toList();
+        if (!unmeasured.isEmpty())
+            warnings.add(
+                    "The memory of %s was not checked: there is no report of it."
+                            .formatted(NameList.and(unmeasured)));
+        var platforms = HostPlatform.all(plan.before().document());
+        var unknown =
+                live.stream()
+                        .flatMap(it -> Stream.of(it.from(), it.to()))
+                        .distinct()
+                        .filter(it ->
+                                !platforms.getOrDefault(it, HostPlatform.UNKNOWN).knowsProcessor())
+                        .toList();
+        if (!platforms.isEmpty() && !unknown.isEmpty())
+            warnings.add(
+                    "The processor of %s was not compared: there is no report of it."
+                            .formatted(NameList.and(unknown)));
+        return warnings.stream();
+    }
+
+    public Stream<String> postCopyWarnings() {
+        return plan.impact().live().stream()
+                .filter(it ->
+                        TransferMode.of(
+                                        plan.before()
+                                                .observe()
+                                                .parameters(it.resource(), it.from()))
+                                == TransferMode.POST_COPY)
+                .map(it ->
+                        "%s migrates with post-copy: if that fails, it may have to be restarted."
+                                .formatted(it.resource()));
+    }
+
+    private String cancellation(RunningMigration migration) {
+        if (plan.before().reports().prechecks().isRestarting(migration.source()))
+            return "%s stays on %s if systoled, which has just ended there, is back in time to abort its migration to %s."
+                    .formatted(migration.resource(), migration.source(), migration.target());
+        return ChangePlan.isSupervised(migration, plan.before())
+                ? "%s stays on %s: its migration to %s is cancelled."
+                        .formatted(migration.resource(), migration.source(), migration.target())
+                : "%s will probably arrive on %s: only systoled can abort its migration, and there is no report from it on %s."
+                        .formatted(migration.resource(), migration.target(), migration.source());
+    }
+
+    /// Describes the migrations, the outages and the held resources.
+    public String render(Display display) {
+        return ImpactText.withMoves(AdvisedImpact.of(plan.impact(), this::advisor), display);
+    }
+
+    private Advisor advisor() {
+        return Advisor.of(plan.before().afterRunningWork().schedule()).forWhatIf(plan.schedule());
+    }
+
+    /// Like [#render(Display)], but also lists the starts and the notes.
+    public String render(Request request, Display display) {
+        // All outages of a shutdown have the same cause, and its notes name them.
+        if (request instanceof ShutDownCluster)
+            return new WrappedText(display).lines(String.join("\n", notes(request))).toString();
+        // A requested stop gets no fixes: the only fix would be to withdraw the request.
+        var text =
+                new WrappedText(display)
+                        .verbatim(
+                                request.stopped().isPresent()
+                                        ? ImpactText.withMoves(
+                                                AdvisedImpact.withoutFixes(plan.impact()), display)
+                                        : render(display));
+        Stream.concat(
+                        plan.starts().entrySet().stream()
+                                .map(it -> it.getKey() + " starts on " + it.getValue()),
+                        notes(request).stream())
+                .forEach(note -> text.paragraph("  ", note));
+        return text.toString();
+    }
+}

@@ -1,0 +1,147 @@
+package io.systole.control.text.preview;
+
+import io.systole.control.cluster.view.OperatorReasonText;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.guest.migration.MigrationEstimate;
+import io.systole.control.guest.migration.UsualDurations;
+import io.systole.control.text.preview.PlanReport.Manner;
+import io.systole.control.text.preview.PlanReport.PlannedOutage;
+import io.systole.control.text.preview.PlanReport.PlannedStep;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.remedy.AdvisedImpact;
+import io.systole.simulator.remedy.Fix;
+import io.systole.transition.Timetable.TimedStep;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The moves and outages of one simulated transition of a `WhatIfPlanner`. Times count from the beginning of the whole plan.
+///
+/// A `TimedStep` is one operation of the transition. A `PlannedStep` sums up those of one resource for the operator.
+record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, Duration ends) {
+    /// @param resources the resources whose steps are reported
+    /// @param failing   resources whose live migration fails, which ends the transition
+    static PlannedTransition of(
+            Schedule schedule,
+            AdvisedImpact impact,
+            Snapshot cluster,
+            MigrationEstimate migrations,
+            Duration begins,
+            Set<String> resources,
+            Set<String> failing) {
+        var timetable = UsualDurations.timetable(schedule, migrations);
+        var byResource = new LinkedHashMap<String, List<TimedStep>>();
+        for (TimedStep step : timetable.steps())
+            if (resources.contains(step.resource()))
+                byResource.computeIfAbsent(step.resource(), _ -> new ArrayList<>()).add(step);
+
+        var steps = new ArrayList<PlannedStep>();
+        byResource.forEach((resource, ownSteps) ->
+                step(
+                                resource,
+                                ownSteps,
+                                schedule.explanation().why(resource),
+                                cluster,
+                                begins,
+                                failing.contains(resource))
+                        .ifPresent(steps::add));
+        List<PlannedOutage> outages =
+                impact.report().outages().stream()
+                        .map(outage ->
+                                outage(
+                                        outage,
+                                        impact.fix(outage.resource()),
+                                        byResource.getOrDefault(outage.resource(), List.of())))
+                        .toList();
+        // A failing migration ends the transition early.
+        Duration ends =
+                steps.stream()
+                        .filter(PlannedStep::fails)
+                        .map(step -> Duration.ofSeconds(step.starts() + step.takes()))
+                        .findFirst()
+                        .orElse(begins.plus(timetable.takes()));
+        return new PlannedTransition(List.copyOf(steps), outages, ends);
+    }
+
+    /// Merges the operations of one resource into one step: a live migration, a restart, a start or a stop. Returns empty
+    /// if the resource has none of these.
+    private static Optional<PlannedStep> step(
+            String resource,
+            List<TimedStep> ownSteps,
+            List<Why> reasons,
+            Snapshot cluster,
+            Duration begins,
+            boolean isFailing) {
+        Optional<TimedStep> departure = find(ownSteps, Task.MIGRATE_TO);
+        Optional<TimedStep> arrival = find(ownSteps, Task.MIGRATE_FROM);
+        Optional<TimedStep> stop = find(ownSteps, Task.STOP);
+        Optional<TimedStep> start = find(ownSteps, Task.START);
+        boolean isLive = departure.isPresent() || arrival.isPresent();
+        Optional<TimedStep> first = isLive ? departure.or(() -> arrival) : stop.or(() -> start);
+        Optional<TimedStep> last = isLive ? arrival.or(() -> departure) : start.or(() -> stop);
+        if (first.isEmpty() || last.isEmpty()) return Optional.empty();
+        Manner how;
+        if (isLive) how = Manner.LIVE;
+        else if (stop.isEmpty()) how = Manner.START;
+        else if (start.isEmpty()) how = Manner.STOP;
+        else how = Manner.RESTART;
+        boolean fails = isLive && isFailing;
+        // The simulator runs the failing migration first.
+        Duration starts = fails ? begins : begins.plus(first.get().begins());
+        return Optional.of(
+                new PlannedStep(
+                        resource,
+                        isLive
+                                ? hostInMeta(first.get(), "migrate_source")
+                                : stop.map(PlannedTransition::host),
+                        isLive
+                                ? hostInMeta(first.get(), "migrate_target")
+                                : start.map(PlannedTransition::host),
+                        how,
+                        starts.toSeconds(),
+                        last.get().ends().minus(first.get().begins()).toSeconds(),
+                        fails,
+                        reasons.stream()
+                                .findFirst()
+                                .map(OperatorReasonText.of(cluster)::mainCauses)
+                                .orElse(List.of())));
+    }
+
+    private static Optional<TimedStep> find(List<TimedStep> steps, TaskName task) {
+        return steps.stream().filter(step -> step.is(task)).findFirst();
+    }
+
+    private static Optional<NodeName> hostInMeta(TimedStep migration, String attribute) {
+        return migration.step().meta(attribute).map(NodeName::new);
+    }
+
+    private static NodeName host(TimedStep step) {
+        return new NodeName(step.step().target().orElseThrow().name());
+    }
+
+    private static PlannedOutage outage(
+            Outage outage, Optional<Fix> fix, List<TimedStep> ownSteps) {
+        // Without a stop, the resource is down from the beginning of the transition.
+        Optional<Duration> began = find(ownSteps, Task.STOP).map(TimedStep::begins);
+        Optional<Long> seconds =
+                outage.to()
+                        .flatMap(_ -> find(ownSteps, Task.START))
+                        .map(start -> start.ends().minus(began.orElse(Duration.ZERO)).toSeconds());
+        return new PlannedOutage(
+                outage.resource(),
+                outage.from(),
+                outage.to(),
+                seconds,
+                outage.promotedOn().map(it -> "the promoted role moves to " + it + "; ").orElse("")
+                        + outage.because(),
+                Fix.lines(fix));
+    }
+}

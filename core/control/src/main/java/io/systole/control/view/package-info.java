@@ -1,5 +1,0 @@
-/// A cluster at one moment: its CIB, the hosts' reports, and what the scheduler decides for it.
-@NullMarked
-package io.systole.control.view;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Answers `systole why` and `systole why-not` for a live cluster.
-@NullMarked
-package io.systole.control.why;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/// Changes of the CIB that take several steps or depend on the scheduler's decision: maintenance runs, restarts, service checks.
-///
-/// Their state is in the CIB, so any process can continue them. [io.systole.control.workflow.PendingChanges] returns the next
-/// change.
-@NullMarked
-package io.systole.control.workflow;
-
-import org.jspecify.annotations.NullMarked;
