@@ -54,7 +54,7 @@ record TestResult(String testClass, String skipReason) {
                         .findFirst()
                         .orElse("no reason is given");
         if (reason.matches("(System property|not requested).*")) return NOT_REQUESTED;
-        if (reason.matches("there is no .*/shared/(cts|continuity|fuzz)\\b.*")) return NO_DATA;
+        if (reason.matches("there is no .*/shared/.*")) return NO_DATA;
         return reason;
     }
 }

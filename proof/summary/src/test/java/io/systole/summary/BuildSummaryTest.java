@@ -24,7 +24,7 @@ class BuildSummaryTest {
     void testsThatLackTheSameThingShareAnEntry() throws IOException {
         for (String name : List.of("A", "B", "C", "D")) report(name, disabled("no root"), DURING);
         report("E", aborted("Assumption failed: there is no /a/../shared/cts/xml"), DURING);
-        report("F", aborted("there is no /shared/fuzz"), DURING);
+        report("F", aborted("there is no ../shared/reports"), DURING);
         report("G", disabled("System property [systole.slow] does not exist"), DURING);
         report("Passed", "", DURING);
         write("app/packages/target/skipped.txt", "the RPM: no rpmbuild\n", DURING);
