@@ -30,9 +30,8 @@ final class SimulatedRun {
     private final MigrationLimit migrations;
     private final List<Line> lines = new ArrayList<>();
 
-    /// @param observation the status before the transition, which determines the names of resources
-    /// @param failures    operations that fail, as `RSC_TASK_INTERVAL@NODE=RC`
-    /// @param policy      PACEMAKER ignores the migration limit, as `crm_simulate` does
+    /// @param schedule under the policy `pacemaker` its migration limit is ignored, as by `crm_simulate`
+    /// @param failures operations that fail, as `RSC_TASK_INTERVAL@NODE=RC`
     SimulatedRun(Schedule schedule, SimulatedCib document, Instant now, List<String> failures) {
         this.graph = schedule.graph();
         this.document = document;
@@ -132,7 +131,8 @@ final class SimulatedRun {
 
         var node = document.node(nodeOf(step), nodeId(step));
         var failure = forcedFailure(step, historyName, resource.id());
-        if (failure.orElse(null) instanceof ForcedFailure forced) {
+        if (failure.isPresent()) {
+            ForcedFailure forced = failure.get();
             lines.add(
                     new Line.Note(
                             "Pretending action "

@@ -167,7 +167,8 @@ final class ClusterOptionValidator {
         var value = pair.attribute("value");
         // The value `#default` only unsets an option.
         if (name.isEmpty() || value.isEmpty() || value.get().equalsIgnoreCase("#default")) return;
-        if (pacemaker.nameInsteadOf(name.get()).orElse(null) instanceof String old)
+        String old = pacemaker.nameInsteadOf(name.get()).orElse(null);
+        if (old != null)
             problems.warning(
                     pair,
                     "Pacemaker %s has no cluster option '%s'"
@@ -179,7 +180,8 @@ final class ClusterOptionValidator {
         if (type != null) checkValue(pair, name.get(), value.get(), type, problems);
         else {
             // Unknown options are allowed. Only those that look misspelled are reported.
-            if (spelling.nearest(name.get()).orElse(null) instanceof String near)
+            String near = spelling.nearest(name.get()).orElse(null);
+            if (near != null)
                 problems.warning(
                         pair,
                         "there is no cluster option '%s'".formatted(name.get()),

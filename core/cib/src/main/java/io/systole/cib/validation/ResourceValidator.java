@@ -313,7 +313,8 @@ final class ResourceValidator {
         if (BOOLEANS.contains(name)
                 || SCORES.contains(name)
                 || OTHER_META_ATTRIBUTES.contains(name)) return;
-        if (metaAttributes.nearest(name).orElse(null) instanceof String near)
+        String near = metaAttributes.nearest(name).orElse(null);
+        if (near != null)
             problems.warning(
                     pair,
                     "%s: there is no meta-attribute '%s'".formatted(subject, name),

@@ -58,7 +58,8 @@ final class Schema {
             String what = "cib: there is no schema '" + schema + "' for 'validate-with'";
             return refusal(file, root, what, KNOWN_SCHEMAS);
         }
-        if (isNewer(schema) && unknownElement(root).orElse(null) instanceof Element it) {
+        Element it = isNewer(schema) ? unknownElement(root).orElse(null) : null;
+        if (it != null) {
             String what =
                     "<%s> of the schema %s is unknown to Systole".formatted(it.name(), schema);
             return refusal(file, it, what, "Upgrade Systole.");

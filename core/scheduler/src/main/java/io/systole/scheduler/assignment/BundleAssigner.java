@@ -56,7 +56,8 @@ final class BundleAssigner {
     /// Places the address, the connection and the inner instance of a replica whose container is placed.
     private void assignParts(Bundle.Replica replica, Optional<Node> wanted, AssignmentMode mode) {
         replica.address().ifPresent(address -> context.assign(address, wanted, mode));
-        if (replica.connection().orElse(null) instanceof Primitive connection) {
+        Primitive connection = replica.connection().orElse(null);
+        if (connection != null) {
             builder.node(replica.container())
                     .filter(Node::isPacemakerRemote)
                     .flatMap(Node::connection)

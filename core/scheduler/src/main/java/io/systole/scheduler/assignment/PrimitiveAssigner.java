@@ -61,7 +61,8 @@ final class PrimitiveAssigner {
         decideNode(primitive, wanted, mode);
         builder.end(primitive);
         // A remote node can be used only if its connection has a node and will be up.
-        if (primitive.isConnection() && primitive.remoteNode().orElse(null) instanceof Node remote)
+        Node remote = primitive.remoteNode().orElse(null);
+        if (primitive.isConnection() && remote != null)
             builder.loads()
                     .connectionPlaced(remote, builder.node(primitive), builder.nextRole(primitive));
         return builder.node(primitive);

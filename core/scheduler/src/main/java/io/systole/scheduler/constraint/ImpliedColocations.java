@@ -63,7 +63,8 @@ final class ImpliedColocations {
     private void ofBundle(Bundle bundle) {
         for (Bundle.Replica replica : bundle.replicas()) {
             of(replica.container());
-            if (replica.address().orElse(null) instanceof Primitive address) {
+            Primitive address = replica.address().orElse(null);
+            if (address != null) {
                 of(address);
                 add(
                         "#ip-with-container",

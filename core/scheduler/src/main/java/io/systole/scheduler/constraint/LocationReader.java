@@ -54,8 +54,14 @@ final class LocationReader {
     private void readNamed(LocationDefinition definition, String id) {
         if (!targets.membersOf(id).isEmpty()) {
             readSets(definition, List.of(targets.setOf(id, Map.of())));
-        } else if (targets.find(id).orElse(null) instanceof Resource resource) {
-            locate(definition, definition.attributes(), resource, /* groups= */ List.of());
+        } else {
+            targets.find(id)
+                    .ifPresent(it ->
+                            locate(
+                                    definition,
+                                    definition.attributes(),
+                                    it,
+                                    /* groups= */ List.of()));
         }
     }
 

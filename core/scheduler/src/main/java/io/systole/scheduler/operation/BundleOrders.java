@@ -45,7 +45,8 @@ final class BundleOrders {
         lifecycle.order(bundle, STOP, container, STOP, OrderFlag.SHOWS_FIRST);
         lifecycle.order(container, START, bundle, RUNNING, OrderFlag.SHOWS_THEN);
         lifecycle.order(container, STOP, bundle, STOPPED, OrderFlag.SHOWS_THEN);
-        if (replica.address().orElse(null) instanceof Primitive address) {
+        Primitive address = replica.address().orElse(null);
+        if (address != null) {
             lifecycle.of(address);
             lifecycle.order(
                     address, START, container, START, OrderFlag.GATE, OrderFlag.CLUSTER_MADE);

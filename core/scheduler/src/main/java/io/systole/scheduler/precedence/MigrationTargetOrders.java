@@ -46,9 +46,11 @@ public record MigrationTargetOrders(PlanDraft draft, Situation situation, Assign
                         .toList();
         if (unrecorded.isEmpty()) return;
         Map<Node, Long> free = memory.free();
-        for (Primitive vm : memory.vms())
-            if (assignment.node(vm).orElse(null) instanceof Node host)
+        for (Primitive vm : memory.vms()) {
+            Node host = assignment.node(vm).orElse(null);
+            if (host != null)
                 free.computeIfPresent(host, (_, left) -> left - memory.need(List.of(vm), host));
+        }
         List<Action> probes =
                 unrecorded.stream()
                         .flatMap(it -> draft.actionsOf(it).stream())

@@ -168,7 +168,8 @@ public final class RestartsAfterBoot {
     /// Whether the action starts a member of a cloned group that has first stopped with its node. The orderings miss that
     /// outage of the last whole instance if a part of another one stays up.
     private boolean isForcedRestart(Action action) {
-        return startedBy(action).orElse(null) instanceof Primitive it
+        Primitive it = startedBy(action).orElse(null);
+        return it != null
                 && it.top() instanceof Clone
                 && it.parent().orElseThrow() instanceof Group
                 && situation.isServing(it)

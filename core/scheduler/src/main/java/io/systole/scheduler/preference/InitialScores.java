@@ -111,18 +111,21 @@ final class InitialScores {
     /// nodes.
     private void confineBundleParts(Bundle bundle, List<NodeScores> tables) {
         for (Bundle.Replica replica : bundle.replicas()) {
-            if (replica.node().orElse(null) instanceof Node node) {
+            Node node = replica.node().orElse(null);
+            if (node != null) {
                 bundle.inner().ifPresent(inner -> banFrom(node, tables.get(inner.index())));
-                if (replica.instance().orElse(null) instanceof Primitive instance) {
+                Primitive instance = replica.instance().orElse(null);
+                if (instance != null) {
                     var table = new NodeScores(inventory.nodes());
                     table.set(node, INSIDE, Cause.BUNDLE, bundle.id());
                     table.setDiscovery(node, ResourceDiscovery.EXCLUSIVE);
                     tables.set(instance.index(), table);
                 }
             }
-            if (replica.connection().orElse(null) instanceof Primitive connection) {
+            Primitive connection = replica.connection().orElse(null);
+            if (connection != null) {
                 var table = tables.get(connection.index());
-                for (Node node : table.nodes()) if (node.isConnected()) banFrom(node, table);
+                for (Node it : table.nodes()) if (it.isConnected()) banFrom(it, table);
             }
         }
     }

@@ -26,7 +26,8 @@ public final class DeferredActions {
     public DeferredActions(ActionPlan plan, Situation situation) {
         services = new AwaitedServices(plan, situation);
         all.addAll(services.actions());
-        if (situation.hostWait().orElse(null) instanceof ClusterShutdown.HostWait wait) {
+        ClusterShutdown.HostWait wait = situation.hostWait().orElse(null);
+        if (wait != null) {
             // Pacemaker would fence a host that it has not seen yet, and put its VMs on the others.
             var paths = new PlanPaths(plan);
             Predicate<PlannedAction> fencesAwaited =

@@ -2,7 +2,6 @@ package io.systole.scheduler.situation;
 
 import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.HistoryEntry;
-import io.systole.cib.status.MigrationRoute;
 import io.systole.model.ExitCode;
 import io.systole.model.ForeignText;
 import io.systole.model.GuestCapability;
@@ -108,11 +107,12 @@ public final class UncertainVmFinder {
         if (!failed.stream().allMatch(it -> it.task().isMigration())) return Optional.empty();
         // The VM most likely runs on the node whose operation has failed, so that node comes first.
         for (var entry : failed)
-            if (entry.route().orElse(null) instanceof MigrationRoute it)
-                return Optional.of(
-                        entry.task().equals(Task.MIGRATE_TO)
-                                ? new BlockedMigration(it.source(), it.target())
-                                : new BlockedMigration(it.target(), it.source()));
+            if (entry.route().isPresent())
+                return entry.route()
+                        .map(it ->
+                                entry.task().equals(Task.MIGRATE_TO)
+                                        ? new BlockedMigration(it.source(), it.target())
+                                        : new BlockedMigration(it.target(), it.source()));
         return Optional.empty();
     }
 

@@ -52,7 +52,8 @@ final class StepRemoval {
                                 .toList());
             for (int input : synapse.inputs())
                 waiters.computeIfAbsent(input, _ -> new ArrayList<>()).add(step);
-            if (copies.resourceOf(step).orElse(null) instanceof Primitive it)
+            Primitive it = copies.resourceOf(step).orElse(null);
+            if (it != null)
                 byTopResource.computeIfAbsent(it.top(), _ -> new ArrayList<>()).add(step);
         }
         this.indispensable =

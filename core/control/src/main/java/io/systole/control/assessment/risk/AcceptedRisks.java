@@ -4,8 +4,8 @@ import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.ForeignText;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /// `accepted-risk-KIND`, or `accepted-risk-KIND.NAME` for one resource or host.
 ///
 /// @param reasons by key, which is the option's name without its prefix
-public record AcceptedRisks(SortedMap<String, String> reasons) {
+public record AcceptedRisks(Map<String, String> reasons) {
     private static final String PREFIX = "accepted-risk-";
 
     public static AcceptedRisks in(Element document) {
