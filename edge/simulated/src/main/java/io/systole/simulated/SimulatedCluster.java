@@ -329,7 +329,7 @@ public final class SimulatedCluster implements Cluster {
     public ClusterReply fence(NodeName host, FenceAction action) {
         if (!resources.hasFenceDevice())
             return new ClusterReply.Refused("there is no fence device");
-        membership.fence(host, action.name().toLowerCase(Locale.ROOT), _ -> {});
+        membership.fenceOnRequest(host, action.name().toLowerCase(Locale.ROOT));
         return ClusterReply.accepted();
     }
 

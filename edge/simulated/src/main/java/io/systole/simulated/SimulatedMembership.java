@@ -266,6 +266,18 @@ public final class SimulatedMembership {
         isFencingBroken = true;
     }
 
+    /// Fences a host outside any transition. The controller has not expected that, and handles it like a loss.
+    void fenceOnRequest(NodeName target, String action) {
+        fence(
+                target,
+                action,
+                succeeded -> {
+                    if (!succeeded) return;
+                    controller.lost(target);
+                    electSoon();
+                });
+    }
+
     /// Fences a host after a delay. The fencing fails if the configuration has no fence device.
     ///
     /// @param whenEnded receives whether the fencing has worked

@@ -12,6 +12,14 @@ import org.junit.jupiter.api.Test;
 /// Fencing on request, and what is known of it.
 class FenceCommandsTest extends SimulatedCommands {
     @Test
+    void aVmIsRecoveredIfItsHostIsFencedDuringItsMigration() {
+        cluster.change(cluster.document(), Drain.begin(cluster.document(), XEN2, cluster.now()));
+
+        assertEquals(0, type("fence xen2 --yes --timeout 5m"), () -> out + err);
+        assertEquals(XEN1, host("domU2").orElseThrow());
+    }
+
+    @Test
     void aFencingThatInterruptsNeedsAYes() {
         assertEquals(11, type("fence xen2 --plan"));
         assertReported("domU2 is lost with xen2 and starts again on xen1.");
