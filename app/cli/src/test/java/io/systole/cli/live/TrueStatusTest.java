@@ -303,6 +303,30 @@ class TrueStatusTest extends TextbookCommands {
     }
 
     @Test
+    void aStopAfterACleanUpWaitsUntilTheVmIsOff() {
+        cluster.cleanUp("mail");
+        expect("stop mail --yes", 0, "mail is stopped.");
+        assertEquals(Optional.empty(), cluster.running().host("mail"));
+    }
+
+    @Test
+    void aCleanUpDoesNotEndARestartBeforeItsStop() {
+        cluster.cleanUp("mail");
+        Element restarting = new RestartResource("mail").in(cluster.document(), cluster.now());
+
+        var view = ClusterView.of(restarting, cluster.now(), Policy.CONTINUITY);
+
+        assertEquals(Optional.empty(), PendingChanges.due(view).map(_ -> "the restart ends"));
+    }
+
+    @Test
+    void aShutdownAfterACleanUpWaitsUntilTheVmIsOff() {
+        cluster.resources().vms().forEach(cluster::cleanUp);
+        expect("shutdown --yes", 0, "Everything is stopped");
+        assertEquals(Optional.empty(), cluster.running().host("mail"));
+    }
+
+    @Test
     void fencingThatFailsIsReportedFirstAndCommandsSayThatTheyWaitForIt() {
 
         cluster.membership().breakFencing();

@@ -1,6 +1,7 @@
 package io.systole.control.cluster.view;
 
 import io.systole.cib.document.Element;
+import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.edit.ResourceSettings;
@@ -19,6 +20,7 @@ import io.systole.scheduler.outage.HeldResource;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Fix;
+import io.systole.transition.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,6 +156,19 @@ public record ClusterView(
         return isSettled
                 || (!snapshot.active().isBusy(host)
                         && outlook.work().filter(it -> !it.concerns(host)).isPresent());
+    }
+
+    /// Whether no part of the resource is active, and no operation is planned for it. After a clean-up, or before a host has
+    /// joined, a resource only seems to be stopped until it has been probed.
+    public boolean isStopped(String resource) {
+        if (!CibValues.isAnyHostOnline(document())
+                || !ActiveOnHost.hosts(document(), resource).isEmpty()) return false;
+        List<String> parts = ResourceSettings.primitives(document(), resource);
+        return isSettled
+                || snapshot.schedule().graph().steps().stream()
+                        .filter(it -> it.kind() == Step.Kind.RESOURCE)
+                        .flatMap(it -> it.resource().stream())
+                        .noneMatch(it -> parts.contains(InstanceName.base(it.id())));
     }
 
     /// Whether the scheduler will retry something by itself. Call it only for a resource or host that is settled.

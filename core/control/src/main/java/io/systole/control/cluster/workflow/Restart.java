@@ -1,7 +1,6 @@
 package io.systole.control.cluster.workflow;
 
 import io.systole.cib.document.Element;
-import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.LocationRule;
 import io.systole.control.cluster.edit.ResourceSettings;
@@ -94,7 +93,7 @@ public final class Restart {
         return resources(document).stream()
                 .filter(resource ->
                         isExpired(document, resource, view.now())
-                                || ActiveOnHost.hosts(document, resource).isEmpty()
+                                || view.isStopped(resource)
                                 || cannotBeStopped(view, resource))
                 .findFirst()
                 .map(resource -> end(document, resource));

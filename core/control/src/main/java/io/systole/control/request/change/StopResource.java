@@ -40,10 +40,10 @@ public record StopResource(String resource) implements ResourceRequest {
 
     @Override
     public Progress progress(ClusterView view) {
-        var hosts = ActiveOnHost.hosts(view.document(), resource);
-        if (hosts.isEmpty())
+        if (view.isStopped(resource))
             return new Progress.Done(
                     "%s is stopped. To start it: systole start %s".formatted(resource, resource));
+        var hosts = ActiveOnHost.hosts(view.document(), resource);
         return view.isSettled(resource) && !view.awaitsRetry()
                 ? new Progress.Blocked(
                         "%s still runs on %s. `systole why %s` explains why."

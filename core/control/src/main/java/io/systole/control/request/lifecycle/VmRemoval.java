@@ -25,7 +25,7 @@ public record VmRemoval(OperatedCluster cluster, RemoveVm request) {
         // With --stop, the request has only told the cluster to stop the VM.
         eraser.update(basis -> {
             if (request.objection(basis).isPresent()) return ClusterReply.accepted();
-            Progress progress = watcher.until(this::stopProgress, deadline);
+            Progress progress = watcher.until(request::progress, deadline);
             if (progress instanceof Progress.Blocked(var sentence))
                 throw new VmFailure(VmFailure.Kind.BLOCKED, sentence + "\n" + request.remedy());
             if (progress instanceof Progress.UnderWay)
@@ -34,10 +34,5 @@ public record VmRemoval(OperatedCluster cluster, RemoveVm request) {
             return cluster.change(document, ResourceRelease.begin(document, request.vm()));
         });
         eraser.endRelease();
-    }
-
-    /// After a clean-up the VM seems to be stopped, until the hosts have probed it again.
-    private Progress stopProgress(ClusterView view) {
-        return view.isSettled(request.vm()) ? request.progress(view) : new Progress.UnderWay("");
     }
 }
