@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.model.NodeName;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +26,17 @@ class InterruptedCommandsIT {
         "remove-vm vm1 n1; wait 5000; hand-to-libvirt vm1, add-vm vm1 n1"
     })
     void noInterruptionLosesDataOrLeavesTheVmDown(String preparation, String command) {
+        interrupt(preparation, command + "; snapshot vm1; change-state vm1; wait 5000");
+    }
+
+    /// Here the guest takes no snapshot, which would have its host distribute the definition.
+    @Test
+    void anInterruptedMoveOfTheStateLosesNoLaterChange() {
+        interrupt("wait 0", "move-state vm1 n1 /srv/other; wait 100; change-state vm1; wait 3500");
+    }
+
+    /// @param command the command, and the events between it and the loss of the host
+    private static void interrupt(String preparation, String command) {
         var findings = new Findings();
         for (String fault : FAULTS) {
             int step = 0;
@@ -40,10 +52,7 @@ class InterruptedCommandsIT {
     /// Plays one case, and returns whether the command has reached the step with the fault.
     private static boolean strikes(String preparation, String command, Findings findings) {
         var cluster = new DefinitionCluster(DefinitionSimulation.configuration(3, 1), 0);
-        play(
-                cluster,
-                "report-facts 1000; wait 20000; %s; %s; snapshot vm1; change-state vm1; wait 5000"
-                        .formatted(preparation, command));
+        play(cluster, "report-facts 1000; wait 20000; %s; %s".formatted(preparation, command));
         if (cluster.definitions().host(new NodeName("n1")).hasUnusedCommandFault()) return false;
         findings.collect(
                 (preparation + " " + command).replaceAll("\\W+", "-"),

@@ -26,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
@@ -251,28 +250,10 @@ public final class CopyRepairer {
                 || !isWithin(blocksStart(report.state()) ? RETRY : RARE_RETRY, last.at);
     }
 
-    /// Records the reports in the CIB. A report counts only for the version with which the copy was compared.
-    ///
-    /// @param outdated by VM, the disks to note in the same change. That keeps the VM from starting until its definition is corrected
     private void recordInCib(List<CopyReport> reports, Map<String, List<OutdatedDisk>> outdated)
             throws IOException {
-        if (reports.isEmpty()) return;
-        writer.change(document -> {
-            var all = DefinitionNotes.all(document);
-            List<NodeName> others = writer.others();
-            Element changed = document;
-            for (CopyReport report : reports) {
-                DefinitionNotes present = all.getOrDefault(report.vm(), DefinitionNotes.NONE);
-                DefinitionNotes wanted =
-                        report.appliedTo(present, host, others)
-                                .withFurtherOutdatedDisks(
-                                        outdated.getOrDefault(report.vm(), List.of()));
-                if (!wanted.equals(present)
-                        && present.version().equals(Optional.of(version(report.vm()))))
-                    changed = wanted.in(changed, report.vm());
-            }
-            return changed;
-        });
+        writer.recordCopies(
+                reports, versions(reports.stream().map(CopyReport::vm).toList()), outdated);
     }
 
     /// Cleans up the histories of the repaired VMs. If the definition was missing, the resource agent has reported "not

@@ -1,6 +1,7 @@
 package io.systole.control.guest.replication;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.cib.status.RecordedMigration;
@@ -12,6 +13,7 @@ import io.systole.control.cluster.edit.FollowedDisks;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.report.TaskStatus;
 import io.systole.control.guest.definition.DeviceChange;
+import io.systole.control.guest.facts.CopyReport;
 import io.systole.control.guest.facts.GuestReport;
 import io.systole.control.guest.facts.GuestTracker;
 import io.systole.control.guest.migration.PrecheckResult;
@@ -39,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The change is first noted in the CIB. The note is quick to write, and keeps the VM from starting on the old image. If Systole
 /// manages the definition, the files are then updated and the note is removed.
+///
+/// It also records a version that `systole edit` has written here, but not yet in the CIB.
 public final class GuestFollower {
     /// The pause between two calls of [#update].
     public static final Duration PAUSE = Duration.ofSeconds(1);
@@ -164,6 +168,11 @@ public final class GuestFollower {
         }
         verdicts.values().forEach(it -> found.addAll(it.findings()));
         findings = List.copyOf(found);
+        try {
+            recordNewerCopies(reports, verdicts);
+        } catch (IOException failure) {
+            errors.add("a new version can't be recorded: " + failure.getMessage());
+        }
         for (var it : verdicts.entrySet())
             try {
                 if (writesFiles) follow(it.getKey(), it.getValue().notes());
@@ -236,6 +245,28 @@ public final class GuestFollower {
                                     .formatted(vm, disk.describe()));
         }
         return changed;
+    }
+
+    /// Records the guests' copies that are newer than the CIB says, so that no host starts the VM from an older one. This can't wait
+    /// for the [CopyRepairer]: such a copy may name another state directory, and the former one is no longer kept current.
+    private void recordNewerCopies(
+            List<GuestReport> reports, Map<String, GuestTracker.Verdict> verdicts)
+            throws IOException {
+        var recorded = new LinkedHashMap<String, DefinitionVersion>();
+        for (GuestReport report : reports)
+            Optional.ofNullable(verdicts.get(report.vm()))
+                    // With an outdated disk, `follow` records the version.
+                    .filter(it -> it.notes().outdatedDisks().isEmpty())
+                    .flatMap(it -> it.notes().version())
+                    .filter(it -> !report.isByHand() && !it.digest().equals(report.digest()))
+                    .ifPresent(it -> recorded.put(report.vm(), it));
+        if (recorded.isEmpty()) return;
+        writer.recordCopies(
+                helper.compare(recorded).reports().stream()
+                        .filter(it -> it.state() == CopyReport.State.NEWER)
+                        .toList(),
+                recorded,
+                /* outdated= */ Map.of());
     }
 
     /// Writes a new version of a managed definition with the guest's disks, and removes the note of the outdated ones.

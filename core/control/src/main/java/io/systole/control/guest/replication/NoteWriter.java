@@ -1,13 +1,18 @@
 package io.systole.control.guest.replication;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.CibStore;
 import io.systole.control.ClusterReply;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.DefinitionNotes;
+import io.systole.control.guest.facts.CopyReport;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -36,6 +41,33 @@ public final class NoteWriter {
     /// Returns the other hosts that are online.
     List<NodeName> peers() {
         return others().stream().filter(it -> CibValues.isOnline(cluster.document(), it)).toList();
+    }
+
+    /// Records the reports in the CIB. A report counts only for the version with which the copy was compared.
+    ///
+    /// @param outdated by VM, the disks to note in the same change. That keeps the VM from starting until its definition is corrected
+    void recordCopies(
+            List<CopyReport> reports,
+            Map<String, DefinitionVersion> compared,
+            Map<String, List<OutdatedDisk>> outdated)
+            throws IOException {
+        if (reports.isEmpty()) return;
+        change(document -> {
+            var all = DefinitionNotes.all(document);
+            List<NodeName> others = others();
+            Element changed = document;
+            for (CopyReport report : reports) {
+                DefinitionNotes present = all.getOrDefault(report.vm(), DefinitionNotes.NONE);
+                DefinitionNotes wanted =
+                        report.appliedTo(present, host, others)
+                                .withFurtherOutdatedDisks(
+                                        outdated.getOrDefault(report.vm(), List.of()));
+                if (!wanted.equals(present)
+                        && present.version().equals(Optional.ofNullable(compared.get(report.vm()))))
+                    changed = wanted.in(changed, report.vm());
+            }
+            return changed;
+        });
     }
 
     /// Changes the CIB. A refused change is tried again if another writer has changed the configuration meanwhile.

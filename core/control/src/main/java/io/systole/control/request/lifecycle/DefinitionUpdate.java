@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 ///
 /// The order of the steps makes it safe to stop at any point. First the caller puts the edit request in the CIB, which marks the
 /// differences between guest and definition as intended. Then TPM state and UEFI variables are saved to their [StateCopy]. Then
-/// the hosts get the definition, which names that copy. Only then is the new version recorded in the CIB.
+/// the hosts get the definition, which names that copy. Only then is the new version recorded in the CIB. A running VM's host saves
+/// to the new copy as soon as it has the definition, so its `GuestFollower` records the version, too.
 final class DefinitionUpdate {
     private static final String REPEAT =
             "The copies may differ now. Repeat the command to continue.";
