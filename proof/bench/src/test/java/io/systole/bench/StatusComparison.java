@@ -101,7 +101,7 @@ public final class StatusComparison {
         Object read(String xml) throws ReflectiveOperationException {
             Object result =
                     type("CibReader")
-                            .getMethod("read", String.class, String.class)
+                            .getMethod("read", CharSequence.class, String.class)
                             .invoke(null, xml, "cib.xml");
             return type("Cib")
                     .getMethod("root")
