@@ -233,7 +233,7 @@ public final class Advisor {
                                 .run());
     }
 
-    /// Simulates a change that a caller such as a diagnostic proposes. Returns the change as a fix if it passes the filter.
+    /// Simulates a change that a caller such as a risk proposes. Returns the change as a fix if it passes the filter.
     public Optional<Fix> confirm(Function<RemedyFactory, Stream<Remedy>> proposal) {
         return confirm(Goal.none(), proposal);
     }
