@@ -79,8 +79,11 @@ final class AssessedCluster {
     void examine(Fencer fencer, Audit.Workers workers, Optional<Boolean> isEnabled) {
         fencing = HostFencing.of(fencer, snapshot());
         isDaemonEnabled = isEnabled;
-        if (hosts.size() * vms().size() <= MAX_AUDIT_SIZE)
-            audit(snapshot().afterRunningWork(), workers);
+        if (!isTooLargeToAudit()) audit(snapshot().afterRunningWork(), workers);
+    }
+
+    boolean isTooLargeToAudit() {
+        return hosts.size() * vms().size() > MAX_AUDIT_SIZE;
     }
 
     /// Adds the audit of this state. In a cluster that recovers nothing, each simulation would only show that again.

@@ -193,7 +193,7 @@ sealed interface ClusterRisk extends Risk {
 
     record NotAudited() implements ClusterRisk {
         static Stream<Risk> find(AssessedCluster cluster) {
-            return Risk.when(cluster.audit().isEmpty() && cluster.canRecover(), new NotAudited());
+            return Risk.when(cluster.isTooLargeToAudit() && cluster.canRecover(), new NotAudited());
         }
 
         @Override
