@@ -109,8 +109,8 @@
       junit.jupiter.execution.parallel.config.fixed.max-pool-size=${tests.threads}
     </tests.junit>
 
-    <!-- Surefire (*Test) and Failsafe (*IT) both read these. -->
-    <argLine>${tests.compiler} -XX:+UseSerialGC -Xmn200m -XX:MetaspaceSize=256m --enable-native-access=ALL-UNNAMED</argLine>
+    <!-- Surefire (*Test) and Failsafe (*IT) both read these. Huge pages save processor time; only Java on Linux knows that option. -->
+    <argLine>${tests.compiler} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UseSerialGC -Xmn200m -XX:MetaspaceSize=256m --enable-native-access=ALL-UNNAMED</argLine>
     <trimStackTrace>true</trimStackTrace>
   </properties>
 
@@ -512,6 +512,8 @@
                   <arg>-J-Xmn200m</arg>
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                   <arg>-J-XX:+UseSerialGC</arg>
+                  <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                  <arg>-J-XX:+UseTransparentHugePages</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
