@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// The write-ahead log for changes of the CIB's `nodes` section, in a cluster option.
 ///
 /// A patch of that section causes an election of the DC. `crm_attribute` does not, but it writes one value at a time and checks
-/// no version. So a change is committed by a patch that adds this log, and whoever reads a real cluster's CIB sees it [#applied].
+/// no version. So a change is committed by a patch that adds this log, and each reader of a real cluster's CIB sees it [#applied].
 ///
 /// @param owner identifies the one writer that may carry out the writes, and then removes the log
 public record NodeWriteLog(String owner, List<NodeAttributeWrite> writes) {
