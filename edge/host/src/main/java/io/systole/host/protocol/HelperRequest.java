@@ -70,7 +70,7 @@ public sealed interface HelperRequest {
     }
 
     /// Compares the images in this host's copy with those on the first of these hosts that has at least this version. The answer
-    /// is a list of `OutdatedDisk`s.
+    /// is a list of `OutdatedDisk`s. A move of the state directory that only this host knows of is undone.
     record Images(String token, List<String> hosts, String vm, DefinitionVersion current)
             implements AboutFiles {
         @Override

@@ -12,6 +12,7 @@ import io.systole.control.guest.definition.DomainHosts.Call;
 import io.systole.control.guest.definition.DomainHosts.Reply;
 import io.systole.control.guest.definition.DomainHosts.Verb;
 import io.systole.control.guest.definition.PathLocation;
+import io.systole.control.guest.definition.StateCopy;
 import io.systole.control.guest.facts.CopyReport;
 import io.systole.control.guest.facts.DefinitionPrecheck;
 import io.systole.control.guest.migration.Hypervisor.Guest;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The part of the root helper that fetches copies of VM definitions from other hosts, and pushes new versions to them. A copy is
 /// written only if it [DefinitionCopy#supersedes] the existing one: Systole has written both, and the new one is not older.
@@ -113,6 +115,9 @@ public record CopyExchange(
     /// has `current` or a later version. Returns the disks that differ. It returns none under a hypervisor whose changes of
     /// images Systole does not follow.
     ///
+    /// If this host's copy has moved the [StateCopy] to another directory, that move is undone by a further version. The guest
+    /// has gone on saving to the witness's directory, and nothing would bring the other one up to date while it is stopped.
+    ///
     /// @throws IOException if a witness that might have the version can't be read
     public List<OutdatedDisk> compareImages(
             Guest vm, DefinitionVersion current, List<NodeName> witnesses) throws IOException {
@@ -123,15 +128,35 @@ public record CopyExchange(
             Reply reply = read(witness, file(vm));
             if (reply.isError()) errors.add(witness + ": " + reply.text().strip());
             var theirs = DefinitionCopy.of(reply).filter(it -> it.isAtLeast(current));
-            if (theirs.isPresent())
-                return DomainComparison.between(parse(vm, own.get()), parse(vm, theirs.get()))
-                        .stream()
-                        .filter(DeviceChange::isOfImage)
-                        .map(DeviceChange::asOutdatedDisk)
-                        .toList();
+            if (theirs.isEmpty()) continue;
+            Definition used = parse(vm, theirs.get());
+            if (theirs.get().version().equals(Optional.of(current)) && own.get().isAtLeast(current))
+                undoMoveOfState(vm, own.get(), used);
+            return DomainComparison.between(parse(vm, own.get()), used).stream()
+                    .filter(DeviceChange::isOfImage)
+                    .map(DeviceChange::asOutdatedDisk)
+                    .toList();
         }
         if (!errors.isEmpty()) throw new IOException(errors.getFirst());
         return List.of();
+    }
+
+    private void undoMoveOfState(Guest vm, DefinitionCopy own, Definition used) throws IOException {
+        Definition unrecorded = parse(vm, own);
+        var directories =
+                Stream.of(unrecorded, used)
+                        .flatMap(it -> it.stateCopy().stream())
+                        .map(StateCopy::directory);
+        if (directories.distinct().count() < 2) return;
+        String text = DomainEditor.keepingState(unrecorded, used.stateCopy()).text();
+        writeHere(vm, DefinitionCopy.next(text, own.versions().stream()), own);
+    }
+
+    private void writeHere(Guest vm, DefinitionCopy next, DefinitionCopy former)
+            throws IOException {
+        Reply written =
+                hosts.execute(here, List.of(next.write(file(vm), Optional.of(former)))).getFirst();
+        if (!written.isOk()) throw new IOException(written.text().strip());
     }
 
     private static Definition parse(Guest vm, DefinitionCopy copy) throws IOException {
@@ -178,9 +203,7 @@ public record CopyExchange(
                 text.equals(definition.text())
                         ? base
                         : DefinitionCopy.next(text, base.versions().stream());
-        Reply written =
-                hosts.execute(here, List.of(next.write(file, Optional.of(base)))).getFirst();
-        if (!written.isOk()) throw new IOException(written.text().strip());
+        writeHere(vm, next, base);
         var lacking = new ArrayList<>(thisHost.isShared(vm) ? List.of() : all);
         lacking.remove(here);
         lacking.removeAll(

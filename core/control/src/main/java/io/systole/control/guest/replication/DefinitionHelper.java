@@ -37,6 +37,7 @@ public interface DefinitionHelper {
             throws IOException;
 
     /// Compares the images in this host's copy with those on the first of the `witnesses` that has `current` or a later version.
+    /// It also undoes a move of the state directory that only this host knows of.
     ///
     /// @return the disks that differ, with the witness's image as the used one; none if no witness has such a version
     List<OutdatedDisk> compareImages(String vm, DefinitionVersion current, List<NodeName> witnesses)
