@@ -37,14 +37,11 @@ public final class AcceptCommand extends ClusterCommand {
         describe(
                 "accept",
                 "Accept a risk that is a deliberate choice.",
-                List.of(
-                        " 0:done",
+                ExitCodes.with(
                         " 1:refused by the cluster",
                         "10:with --plan: it would be done",
                         "12:the cluster does not have this risk; with --remove: it is not accepted",
-                        "64:invalid usage, or this risk can't be accepted",
-                        "69:no cluster answers on this host",
-                        "77:not allowed"),
+                        "64:invalid usage, or this risk can't be accepted"),
                 "  systole accept stays-down render --reason 'only kvm1 has the GPU'",
                 "  systole accept stays-down render --remove",
                 "  systole accept     lists what is accepted");
@@ -107,7 +104,7 @@ public final class AcceptCommand extends ClusterCommand {
                     ExitCodes.BLOCKED,
                     (remove.isGiven()
                                     ? "That is not accepted: see `systole accept`."
-                                    : "The cluster does not have that risk now: see `systole doctor --verbose`.")
+                                    : "The cluster does not have that risk now: see `systole doctor --verbose`. What the loss of a host would do can be accepted only while all hosts are in service.")
                             + " Nothing has been changed.");
         return it -> AcceptedRisks.with(it, keys, why);
     }

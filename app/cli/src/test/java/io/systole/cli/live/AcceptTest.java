@@ -112,4 +112,18 @@ class AcceptTest extends SimulatedCommands {
         expect("accept " + arguments, exitCode, message);
         expect("accept", 0, "No risk is accepted.");
     }
+
+    @Test
+    void anAcceptedDangerDoesNotReturnDuringADrain() {
+        type("avoid domU2 xen1");
+        type("avoid domU1 xen1");
+        expect("accept stays-down --reason GPU", 0, "domU2");
+        assertEquals(0, type("drain xen1 --yes"), () -> out + err);
+        type("doctor");
+        assertFalse(Output.shows(out, "will stay down"), out);
+        expect(
+                "status",
+                0,
+                "In maintenance: xen1 is drained; until it is back, the cluster can lose no other host");
+    }
 }

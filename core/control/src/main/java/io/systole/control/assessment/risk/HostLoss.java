@@ -22,6 +22,15 @@ sealed interface HostLoss extends Risk {
     /// Returns the next step for `status`.
     String remedy();
 
+    default RiskKind kind() {
+        return switch (this) {
+            case NoQuorum _ -> RiskKind.LOSES_QUORUM;
+            case StayDown _ -> RiskKind.STAYS_DOWN;
+            case OfMemory _ -> RiskKind.LACKS_MEMORY;
+            case NoPrimary _ -> RiskKind.NO_PRIMARY;
+        };
+    }
+
     /// While hosts are out of service, the harm is a [HostRisk.NoReserve] instead.
     static Stream<Risk> find(AssessedCluster cluster, Class<? extends HostLoss> kind) {
         return cluster.hasAllHostsInService()

@@ -177,9 +177,11 @@ sealed interface HostRisk extends Risk {
     /// A loss that the cluster would not survive while other hosts are out of service.
     record NoReserve(HostLoss loss) implements HostRisk {
         static Stream<Risk> find(AssessedCluster cluster) {
-            return cluster.hasAllHostsInService()
-                    ? Stream.empty()
-                    : cluster.losses().harms().stream().map(NoReserve::new);
+            if (cluster.hasAllHostsInService()) return Stream.empty();
+            var accepted = AcceptedRisks.in(cluster.document());
+            return cluster.losses().harms().stream()
+                    .filter(it -> accepted.reason(it.kind(), it.subjects()).isEmpty())
+                    .map(NoReserve::new);
         }
 
         @Override
