@@ -332,6 +332,8 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-path,-processing,-restricted,-serial,-try,-this-escape</arg>
+              <!-- Otherwise Java generates code for each concatenation when it first runs, which slows each start. -->
+              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
         </plugin>

@@ -16,10 +16,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /// The training run for the JVM's AOT cache, made when the package is built. It runs the everyday commands, so that the JVM
-/// records the classes that they load. The argument is the CIB file of the example cluster `office`. The run does not touch this
-/// host's cluster.
+/// records the classes that they load. The arguments are the CIB file of the example cluster `office`, and further options of
+/// `dev`. The run does not touch this host's cluster.
 public final class CommandTraining {
     private static final String TYPED =
             """
@@ -29,6 +31,14 @@ public final class CommandTraining {
             why kvm1
             why-not db kvm1
             drain kvm1 --plan
+            drain kvm1 --yes
+            undrain kvm1 --yes
+            migrate db
+            restart db --yes
+            wait
+            doctor
+            history
+            quit
             """;
 
     private CommandTraining() {}
@@ -37,7 +47,17 @@ public final class CommandTraining {
         Main.run("help");
         Main.run("simulate", arguments[0], "--standby", "kvm1");
         System.setIn(new ByteArrayInputStream(TYPED.getBytes(UTF_8)));
-        Main.run("dev", "--example", "office", "--interactive", "--plain");
+        var dev =
+                new ArrayList<>(
+                        List.of(
+                                "dev",
+                                "--example",
+                                "office",
+                                "--interactive",
+                                "--plain",
+                                "--speed=5000"));
+        dev.addAll(List.of(arguments).subList(1, arguments.length));
+        Main.run(dev.toArray(String[]::new));
         ConnectionTraining.run();
         askDaemon();
     }
