@@ -249,9 +249,9 @@ class OfficeRecoveryIT {
             for (int seconds = 0; !condition.getAsBoolean(); seconds++) {
                 assertTrue(seconds < 3600, "it never happens");
                 cluster.runTo(cluster.now().plusSeconds(1));
-                if (cluster.document() == followed
-                        || !PendingChanges.hasUnfinishedRequests(cluster.document())) continue;
+                if (cluster.document() == followed) continue;
                 followed = cluster.document();
+                if (!PendingChanges.hasUnfinishedRequests(followed)) continue;
                 var view =
                         ClusterView.withoutAdvice(
                                 new Snapshot(followed, cluster.now(), _ -> Policy.CONTINUITY));
