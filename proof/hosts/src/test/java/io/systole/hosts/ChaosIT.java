@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /// also takes Systole at its word: it shuts down a host that "may be shut down", cuts the power of one after "Protected", and compares status,
 /// news and history with the guests' ticks and the agents' log.
 @RealHosts({GUESTS, SYSTEMD, CURL})
-@Order(RealHosts.LONGEST)
+@Order(RealHosts.LONG)
 class ChaosIT {
     private static final long SEED = 1;
 

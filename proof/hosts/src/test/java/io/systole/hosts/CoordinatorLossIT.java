@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 ///
 /// The next coordinator does not know of the migration. No guest whose host is up may be interrupted.
 @RealHosts
-@Order(RealHosts.LONGEST)
+@Order(RealHosts.LONG)
 class CoordinatorLossIT {
     private static final Duration SHORT = Duration.ofSeconds(10);
 

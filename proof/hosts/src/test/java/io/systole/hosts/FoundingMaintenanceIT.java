@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /// What Systole was made for, with the installed package: hosts over cloned storage are drained, and one VM depends on another.
 @RealHosts
-@Order(RealHosts.LONG)
+@Order(RealHosts.LONGEST)
 class FoundingMaintenanceIT {
     private static final List<String> GUESTS = List.of("vm1", "vm2");
 
@@ -36,6 +36,7 @@ class FoundingMaintenanceIT {
                 ClusterSetup.textbook("xen1", "xen2")
                         .withGroupThatCannotMigrate()
                         .withPackage(Packages.systole())
+                        .withDefaultSettings()
                         .start()) {
             cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
             cluster.move("vm1", cluster.host("xen1"));
@@ -60,7 +61,10 @@ class FoundingMaintenanceIT {
     @Test
     @Needs({Software.GUESTS, Software.LIBVIRT, Software.SYSTEMD, Software.DPKG})
     void theStoryOfTheReadmeRunsAsItIsPrinted() throws Exception {
-        var setup = ClusterSetup.textbook("kvm1", "kvm2", "kvm3").withPackage(Packages.systole());
+        var setup =
+                ClusterSetup.textbook("kvm1", "kvm2", "kvm3")
+                        .withPackage(Packages.systole())
+                        .withDefaultSettings();
         try (var systemd = new SystemdHosts();
                 var cluster = systemd.start(setup, "echo 10.77.0.1 db.example >>/etc/hosts")) {
             Host operator = cluster.host("kvm1");

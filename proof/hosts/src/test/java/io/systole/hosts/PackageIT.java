@@ -46,7 +46,11 @@ class PackageIT {
     @Needs({GUESTS, CURL})
     void fromInstallationToRemovalAgentsOnlyMonitor() throws Exception {
         Path systole = Packages.systole();
-        try (var cluster = guests(textbook().scheduler(Scheduler.STOCK, "xen1", "xen2"))) {
+        try (var cluster =
+                guests(
+                        textbook()
+                                .withDefaultSettings()
+                                .scheduler(Scheduler.STOCK, "xen1", "xen2"))) {
             cluster.coordinator()
                     .run("crm_attribute --type crm_config --name scheduling-policy --delete");
             var watch = cluster.watch();

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 
 /// `systole shutdown --poweroff` and the return of the power, on hosts with systemd and the Debian package.
 @RealHosts({GUESTS, LIBVIRT, SYSTEMD, DPKG})
-@Order(RealHosts.LONGEST)
+@Order(RealHosts.LONG)
 class PowerFailureIT {
     private static final String DB = "writer-db";
     private static final String APP = "writer-app";

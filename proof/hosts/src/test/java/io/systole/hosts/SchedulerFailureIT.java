@@ -21,12 +21,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /// The scheduler itself fails. No guest stops, no host is fenced, and hosts can be drained as before.
 @RealHosts
 @Order(RealHosts.LONGEST)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SchedulerFailureIT {
     private static Cluster cluster;
     private ServiceWatch watch;
@@ -102,8 +105,10 @@ class SchedulerFailureIT {
         cluster.untilIdle();
     }
 
-    /// The scheduler's answer is then longer than the 128 KiB that newer controllers accept at once.
+    /// The scheduler's answer is then longer than the 128 KiB that newer controllers accept at once. It comes last, because each
+    /// later drain would move all of them.
     @Test
+    @Order(Integer.MAX_VALUE)
     void manyResourcesStartAtOnce() {
         var names = IntStream.rangeClosed(1, 80).mapToObj(n -> "many" + n).toList();
         cluster.add(names.stream().map(ConfigurationPart::dummy).toArray(ConfigurationPart[]::new));

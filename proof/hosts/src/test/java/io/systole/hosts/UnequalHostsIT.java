@@ -27,7 +27,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /// Guests that are large for their hosts, and hosts with different processors and machine types. No capacity is declared.
 @RealHosts({GUESTS, LIBVIRT})
-@Order(RealHosts.LONG)
+@Order(RealHosts.LONGEST)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UnequalHostsIT {
     private static DomainCluster domains;

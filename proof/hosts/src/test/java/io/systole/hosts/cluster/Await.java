@@ -10,7 +10,7 @@ public final class Await {
     /// A migration that hangs may end after two minutes only, and Pacemaker plans nothing else before.
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
-    /// Checks five times a second, and fails after four minutes.
+    /// Checks five times a second, less often if that takes long, and fails after four minutes.
     public static void until(String what, BooleanSupplier condition) {
         until(what, Duration.ofMillis(200), condition);
     }
@@ -24,11 +24,16 @@ public final class Await {
     public static void until(
             String what, Duration interval, Duration limit, BooleanSupplier condition) {
         Instant end = Instant.now().plus(limit);
-        while (!condition.getAsBoolean()) {
+        while (true) {
+            Instant began = Instant.now();
+            if (condition.getAsBoolean()) return;
             if (Instant.now().isAfter(end)) {
                 throw new AssertionError("not within %d s: %s".formatted(limit.toSeconds(), what));
             }
-            pause(interval);
+            // A check that starts programs would otherwise take the processors from what it waits
+            // for.
+            long rest = Math.min(2 * Duration.between(began, Instant.now()).toMillis(), 2000);
+            pause(Duration.ofMillis(Math.max(rest, interval.toMillis())));
         }
     }
 

@@ -22,11 +22,24 @@ import java.util.stream.IntStream;
 
 /// The configuration of a cluster before it starts.
 public final class ClusterSetup {
+    /// For daemons that live for minutes, where warming up, compiling early and giving memory back cost more than all their work.
+    private static final String SHORT_LIFE =
+            """
+            echo 'SYSTOLE_SCHEDULER_JAVA_OPTS="-Dsystole.warm-ups=0 -XX:-AOTReplayTraining -XX:CompileThresholdScaling=10 -XX:+DisableExplicitGC"
+            SYSTOLED_JAVA_OPTS="-Xms48m -XX:CompileThresholdScaling=10 -XX:+DisableExplicitGC"' >/etc/default/systole
+            printf '%s\\n' [Service] EnvironmentFile=-/etc/default/systole |
+                install -D -m 644 /dev/stdin /etc/systemd/system/pacemaker.service.d/short-life.conf
+            """;
+
     private final List<String> names;
     private final Map<String, Scheduler> schedulers = new TreeMap<>();
     private Fencing fencing = Fencing.NONE;
     private Optional<Path> installed = Optional.empty();
     private boolean isTextbook;
+
+    /// Benchmarks and trials always have the settings that users have.
+    private boolean hasDefaultSettings = !records().getFileName().toString().contains("IT.");
+
     private Function<String, ConfigurationPart> groupMember = ConfigurationPart::dummy;
     private final List<ConfigurationPart> extras = new ArrayList<>();
 
@@ -64,6 +77,12 @@ public final class ClusterSetup {
     /// The hosts have this package of Systole, and its scheduler from their first boot on.
     public ClusterSetup withPackage(Path file) {
         installed = Optional.of(file);
+        return this;
+    }
+
+    /// Systole's daemons and Corosync run with the settings that users have, which cost more processor time.
+    public ClusterSetup withDefaultSettings() {
+        hasDefaultSettings = true;
         return this;
     }
 
@@ -145,6 +164,7 @@ public final class ClusterSetup {
         host.receive(Path.of(ClusterSetup.class.getResource("/disk").getPath()), "/");
         host.write("/etc/hosts", "127.0.0.1 localhost\n" + nodes("%1$s %2$s"));
         host.run("bash /usr/local/sbin/install-cluster");
+        if (!hasDefaultSettings) host.run(SHORT_LIFE);
         if (!isTextbook) host.run("ln -s /shared/disks /vms");
     }
 
@@ -173,12 +193,14 @@ public final class ClusterSetup {
                 .collect(joining("\n", "", "\n"));
     }
 
+    /// By default the token circles 30 times after each message.
     private String corosyncConfiguration() {
         return """
         totem {
           version: 2
           cluster_name: systole
           transport: knet
+          seqno_unchanged_const: %d
         }
         logging {
           to_syslog: no
@@ -196,6 +218,7 @@ public final class ClusterSetup {
         %s}
         """
                 .formatted(
+                        hasDefaultSettings ? 30 : 5,
                         names.size() == 2 ? 1 : 0,
                         names.size() == 2 && isTextbook ? 1 : 0,
                         nodes(

@@ -57,7 +57,7 @@ final class HostJava {
                                             "-XX:AOTCacheOutput=" + CACHE,
                                             String.join(File.pathSeparator, jars),
                                             CommandTraining.class))
-                            + " /tmp/office.xml");
+                            + " /tmp/office.xml --serve=0");
             Command.run(List.of("cp", host.disk() + CACHE, SAVED_CACHE.toString())).expectSuccess();
             isCacheSaved = true;
         }
@@ -77,12 +77,16 @@ final class HostJava {
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "--enable-native-access=ALL-UNNAMED",
                 "-XX:TieredStopAtLevel=1",
-                "-XX:CompileThresholdScaling=5",
+                "-XX:CompileThresholdScaling=10",
                 "-XX:+UseSerialGC",
-                "-XX:+UseTransparentHugePages",
+                "-XX:-UsePerfData",
+                "-Xmn16m",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-AOTAdapterCaching",
                 "-XX:-AOTStubCaching",
+                "-XX:-AOTRecordTraining",
+                "-XX:-AOTReplayTraining",
+                "-XX:ArchiveRelocationMode=0",
                 "-Xmx512m",
                 "-Xlog:disable",
                 cache,

@@ -44,19 +44,30 @@ static void disk(int what) {
 }
 
 #ifdef WRITER
-enum { DISK_COMMAND = 0x1f7, FLUSH_CACHE = 0xe7, DISK_BUSY = 0x80, DISK_ERROR = 0x01 };
+enum { DISK_DATA = 0x1f0, DISK_COUNT = 0x1f2, DISK_SECTOR, DISK_COMMAND = 0x1f7, WRITE_SECTORS = 0x30, FLUSH_CACHE = 0xe7, DISK_BUSY = 0x80, DISK_ERROR = 0x01 };
 
+#define OUT(port, value) __asm__ volatile("outb %b0, %w1" ::"a"((char)(value)), "d"((short)(port)))
+
+static __attribute__((noinline)) unsigned char await_disk(void) {
+    for (unsigned char status;;) {
+        __asm__ volatile("cli; inb %w1, %0" : "=a"(status) : "d"((short)DISK_COMMAND));
+        if (!(status & DISK_BUSY)) return status & DISK_ERROR;
+        __asm__ volatile("sti; hlt");
+    }
+}
+
+/* The BIOS can't flush, and would use a whole core while the storage hangs. Its last call has selected the disk and its first 256 sectors. */
 static void store(unsigned tick) {
-    unsigned char status;
     boots[1] = tick;
-    do {
-        unsigned short result = WRITE;
-        __asm__ volatile("int $0x13" : "+a"(result) : "b"(boots), "c"(SECTOR + 1), "d"(0x80) : "memory", "cc");
-        __asm__ volatile("outb %b0, %w1" ::"a"(FLUSH_CACHE), "d"(DISK_COMMAND)); /* the BIOS has no call for it */
-        do __asm__ volatile("inb %w1, %0" : "=a"(status) : "d"(DISK_COMMAND));
-        while (status & DISK_BUSY);
-        if (result >> 8) status = DISK_ERROR;
-    } while (status & DISK_ERROR);
+    for (;;) {
+        OUT(DISK_COUNT, 1);
+        OUT(DISK_SECTOR, SECTOR);
+        OUT(DISK_COMMAND, WRITE_SECTORS);
+        __asm__ volatile("mov %0, %%si; mov $128, %%cx; rep outsl" ::"i"(boots), "d"((short)DISK_DATA) : "si", "cx", "memory");
+        if (await_disk()) continue;
+        OUT(DISK_COMMAND, FLUSH_CACHE);
+        if (!await_disk()) return;
+    }
 }
 #endif
 
