@@ -511,6 +511,7 @@
                   <arg>-J-XX:+AutoCreateSharedArchive</arg>
                   <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/core/model/target/compiler.jsa</arg>
                   <arg>-J-Xlog:disable</arg>
+                  <arg>-J-Xms400m</arg>
                   <arg>-J-Xmn200m</arg>
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                   <arg>-J-XX:+UseSerialGC</arg>
