@@ -320,7 +320,13 @@ final class CauseSearch {
             if (!assignment.of(node).isClean()
                     || (decided.isLeftAlone(primitive) && assignment.of(node).isDrained()))
                 found.addAll(unfit(node));
-        if (!isDecidedByOwnState) found.addAll(placementCauses(primitive, outcome));
+        if (!isDecidedByOwnState) {
+            boolean isExplained = !found.isEmpty() && outcome.disturbed();
+            // A hold is no reason for the very interruption that it was to prevent.
+            placementCauses(primitive, outcome).stream()
+                    .filter(it -> !isExplained || !spares(it, outcome))
+                    .forEach(found::add);
+        }
         // That an instance stays promoted is explained only if the user has asked about it.
         if (!isDecidedByOwnState
                 && (isAskedAbout() || outcome.role() != Role.PROMOTED || outcome.is(Verb.PROMOTE)))
@@ -568,5 +574,14 @@ final class CauseSearch {
                 tie,
                 after.or(() -> before).or(() -> with),
                 decided.outcome(other));
+    }
+
+    private static boolean spares(Cause cause, Outcome interruption) {
+        return Cause.reasons(List.of(cause)).stream()
+                .anyMatch(it ->
+                        it instanceof Reason.Spared(var other)
+                                && other.resource().equals(interruption.resource())
+                                && other.disturbed()
+                                && other.after().equals(interruption.after()));
     }
 }
