@@ -19,6 +19,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: A VM runs, but the check of its service has not passed. See `systole status`.
+      - alert: SystoleServiceNotChecked
+        expr: max by (cluster) (systole_services{state="not-checked"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Nothing shows whether a service with a regular check answers. See `systole status`.
       - alert: SystoleResourceDown
         expr: max by (cluster) (systole_resources{state=~"down|failed|unknown"}) > 0
         for: 5m

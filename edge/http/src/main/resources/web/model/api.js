@@ -90,6 +90,12 @@ export let Resource;
  */
 export let Protection;
 
+/** @typedef {{vm: string, state: string, since: (string|undefined), note: (string|undefined), regular: boolean, restarts: boolean}} */
+export let ServiceStatus;
+
+/** @typedef {{resource: string, from: string, until: (string|undefined)}} */
+export let ServiceOutage;
+
 /**
  * @typedef {{
  *   index: string,
@@ -103,6 +109,7 @@ export let Protection;
  *   hosts: !Array<!Host>,
  *   resources: !Array<!Resource>,
  *   loads: (!Array<!HostLoad>|undefined),
+ *   services: (!Array<!ServiceStatus>|undefined),
  *   failures: (!Array<!TaskFailure>|undefined)
  * }}
  */
@@ -226,6 +233,7 @@ export let PastDrain;
  *   moves: !Array<!Move>,
  *   gaps: !Array<!Gap>,
  *   downtimes: !Array<!Downtime>,
+ *   serviceOutages: (!Array<!ServiceOutage>|undefined),
  *   drains: !Array<!PastDrain>
  * }}
  */

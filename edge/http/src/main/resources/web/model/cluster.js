@@ -16,6 +16,7 @@ import {changed} from './changed.js';
  *   policy: string,
  *   protection: !api.Protection,
  *   loads: !Array<!api.HostLoad>,
+ *   services: !Array<!api.ServiceStatus>,
  *   failures: !Array<!api.TaskFailure>,
  *   hosts: !Map<string, !api.Host>,
  *   resources: !Map<string, !api.Resource>
@@ -39,6 +40,7 @@ export function fromState(state) {
         policy: state.policy,
         protection: state.protection,
         loads: state.loads ?? [],
+        services: state.services ?? [],
         failures: state.failures ?? [],
         hosts: new Map(state.hosts.map((host) => [host.name, host])),
         resources: new Map(state.resources.map((resource) => [resource.id, resource])),

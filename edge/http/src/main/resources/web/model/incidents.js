@@ -19,10 +19,10 @@ const WORDS = new Map([
 
 /**
  * @param {{hosts: !Array<!api.HostEvent>, alarms: !Array<!api.FalseAlarm>, failedChecks: !Array<!api.FailedCheck>,
- *     downtimes: !Array<!api.Downtime>, drains: !Array<!api.PastDrain>}} history
+ *     downtimes: !Array<!api.Downtime>, drains: !Array<!api.PastDrain>, serviceOutages: !Array<!api.ServiceOutage>}} history
  * @return {!Array<!Incident>}
  */
-export function incidents({hosts = [], alarms = [], failedChecks = [], downtimes = [], drains = []}) {
+export function incidents({hosts = [], alarms = [], failedChecks = [], downtimes = [], drains = [], serviceOutages = []}) {
     const ofHost = (/** string|undefined */ at, /** string */ text) => (at ? [{at, text, kinds: ['hosts']}] : []);
     return [
         ...hosts.map((it) => ({
@@ -36,6 +36,11 @@ export function incidents({hosts = [], alarms = [], failedChecks = [], downtimes
             .map((it) => ({at: it.from, text: `${it.resource} was found dead on ${it.host}`, kinds: ['interruptions', 'failures']})),
         ...downtimes.filter((it) => it.cause === 'unknown')
             .map((it) => ({at: it.from, text: `${it.resource} went down; the cluster’s records don’t show why`, kinds: ['interruptions']})),
+        ...serviceOutages.flatMap(({resource, from, until}) => (until ? [{
+            at: until,
+            text: `the service of ${resource} was down for ${Math.round((Date.parse(until) - Date.parse(from)) / 1000)} s`,
+            kinds: ['interruptions'],
+        }] : [])),
         ...alarms.map((it) => ({at: it.at, text: `${it.resource} kept running on ${it.host} after a false alarm (${it.failure})`, kinds: ['failures']})),
         ...failedChecks.map((it) => ({
             at: it.at,

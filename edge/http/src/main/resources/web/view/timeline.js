@@ -61,7 +61,7 @@ export function timeline(cluster) {
             ${past.length > 1 ? html`<nav class="pages" aria-label="Earlier and later">${neighbour(past[index + 1], 'back', 'Earlier')}
                 ${neighbour(past[index - 1], 'on', 'Later')}</nav>` : nothing}
             ${command(episode && commandLine('history', '--since', `${Math.ceil((now() - episode.from) / 3600e3)}h`))}</header>
-        ${shown ? picture(shown, all, chosen) : nothing}
+        ${shown ? picture(shown, all, chosen) : nothing}${shown ? services(shown, cluster) : nothing}
         <div class="filters"><div class="segments" role="group" aria-label="Kind of entries">${Object.keys(FILTERS).map(filterButton)}</div>
             ${filterField('Filter by VM or host')}</div>
         <div class="log"><ol aria-label="Decisions">${log(all, chosen)}</ol>
@@ -155,6 +155,32 @@ function picture({weave, history}, all, chosen) {
             return svg`<text class="empty" x=${middle} y=${line - 2}>empty</text>
                 <text class="empty time" x=${middle} y=${line + 15}>${clock((end - start) / 1000)}</text>`;
         })}</svg></div>`;
+}
+
+/**
+ * @param {!Story} story
+ * @param {!Cluster} cluster
+ * @return {!Object} below the picture, a row for each service with its outages and its VM's migrations
+ */
+function services({weave: {from, until, threads}, history}, cluster) {
+    const outages = history.serviceOutages ?? [];
+    const vms = cluster.services
+        .filter(({vm, regular}) => outages.some((it) => it.resource === vm) || (regular && threads.some((it) => it.vm === vm)))
+        .map((it) => it.vm);
+    if (!vms.length) return html``;
+    const x = (/** number */ time) => LEFT + Math.max(0, Math.min(1, (time - from) / (until - from))) * (width - LEFT);
+    const height = vms.length * (PITCH + 6);
+    return html`<div class="services" tabindex="0" role="group" aria-label="When each service was down"><svg
+        width=${width} height=${height} viewBox="0 0 ${width} ${height}">${vms.map((vm, index) => {
+        const top = index * (PITCH + 6);
+        const bar = (/** string */ look, /** number */ start, /** number */ end, /** string */ text) => svg`<rect class=${look}
+            x=${x(start)} y=${top} width=${Math.max(2, x(end) - x(start))} height=${PITCH}><title>${vm}: ${text}</title></rect>`;
+        return svg`<text x="0" y=${top + 10}>service of ${vm}</text>${bar('quiet', from, until, 'no outage is known')}
+            ${history.moves.filter((it) => it.resource === vm && it.how === 'migrated')
+                .map((it) => bar('migrating', Date.parse(it.began), Date.parse(it.began) + (it.took ?? 0) * 1000, 'migrating'))}
+            ${outages.filter((it) => it.resource === vm)
+                .map((it) => bar('down', Date.parse(it.from), it.until ? Date.parse(it.until) : until, 'its service is down'))}`;
+    })}</svg></div>`;
 }
 
 /**

@@ -34,6 +34,7 @@ export function vmActions(vm, cluster) {
     const runs = isUsable && (state === 'running' || state === 'unhealthy');
     const isAnswering = Boolean(host) && cluster.hosts.get(host ?? '')?.state !== 'lost';
     const began = vm.migration?.began;
+    const service = cluster.services.find((it) => it.vm === id);
     const rows = [
         ...(runs ? moves(vm, cluster) : []),
         vm.wishes.length > 0 && row('Unpin it', 'unpin', vm.group ?? id),
@@ -43,13 +44,13 @@ export function vmActions(vm, cluster) {
             && line(smallAction('Cancel the migration', commandLine('cancel', id), () => awaitAbort(id, began)), commandLine('cancel', id)),
         state === 'disabled' && row('Start it', 'start', id),
         vm.waitsFor && row(`Start ${vm.waitsFor}`, 'start', vm.waitsFor),
-        state === 'unhealthy' && row('Dismiss the failed check', 'cleanup', id),
+        state === 'unhealthy' && !service?.regular && row('Dismiss the failed check', 'cleanup', id),
         (state === 'failed' || (state === 'unknown' && isAnswering)) && row('Clear its failures, and retry', 'cleanup', id),
         managed === false ? row('Manage it again', 'maintenance', 'off', id) : row('Stop managing it', 'maintenance', 'on', id),
         line(html`<span class="dim">Read this on a terminal</span>`, commandLine('why', id)),
     ];
     return html`<section><h3>What you can do</h3><table class="acts"><tbody>${rows.filter(Boolean)}</tbody></table></section>
-        ${vm.kind === 'vm' ? serviceCheck(vm) : nothing}`;
+        ${vm.kind === 'vm' ? serviceCheck(vm, service) : nothing}`;
 }
 
 /**
@@ -99,17 +100,20 @@ function moves({id, group, host = '', wishes}, cluster) {
 
 /**
  * @param {!api.Resource} vm
+ * @param {!api.ServiceStatus|undefined} service
  * @return {!Object}
  */
-function serviceCheck({id, check}) {
+function serviceCheck({id, check}, service) {
     const note = (/** !Event */ event) => {
         draft.check = /** @type {!HTMLInputElement} */ (event.target).value.trim();
         draw();
     };
     return html`<section><h3>Service check</h3>
         <p class="dim">${check ? html`Its service is up when <b>${check}</b> passes.` : 'It has none, so its dependants start as soon as it boots.'}</p>
+        ${service?.regular ? html`<p>Its service is <b>${service.state.replace('-', ' ')}</b>${service.note ? `: ${service.note}` : ''}.
+            ${service.restarts ? 'The VM is restarted if the check keeps failing.' : nothing}</p>` : nothing}
         <table class="acts"><tbody><tr><td colspan="2"><label class="field">New check<input .value=${draft.check}
-                placeholder="tcp://HOST:PORT, https://… or agent" autocomplete="off" spellcheck="false" @input=${note}></label></td></tr>
+                placeholder="mysql://HOST, tcp://HOST:PORT, https://… or agent" autocomplete="off" spellcheck="false" @input=${note}></label></td></tr>
             ${draft.check ? row('Set the check', 'check', id, draft.check) : nothing}
             ${check ? row('Remove the check', 'check', id, '--remove') : nothing}</tbody></table></section>`;
 }

@@ -10,6 +10,7 @@ import io.systole.control.guest.migration.PastMigrations;
 import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.control.guest.replication.CopyRepairer;
 import io.systole.control.guest.replication.GuestFollower;
+import io.systole.control.request.service.ServiceSupervisor;
 import io.systole.host.definition.HelperDefinitions;
 import io.systole.host.facts.CapabilityReporter;
 import io.systole.host.facts.FactReporter;
@@ -19,6 +20,7 @@ import io.systole.host.migration.LocalHypervisor;
 import io.systole.host.migration.MigrationReporter;
 import io.systole.host.precheck.PrecheckRunner;
 import io.systole.host.protocol.RootHelper;
+import io.systole.host.service.LocalServiceHost;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.operator.PeriodicTask.Pause;
@@ -63,6 +65,7 @@ record HostTasks(
         GuestFollower follower = followGuests(facts);
         runPrechecks(facts, follower, repairCopies(), reportCapabilities(follower), past);
         measureAndBalance(balancer);
+        superviseServices();
         powerOffAfterShutdown();
         publishFailures();
         publishVersion();
@@ -257,6 +260,25 @@ record HostTasks(
                     reporter.update(snapshot());
                     balancer.step();
                 });
+    }
+
+    private void superviseServices() {
+        String recovery = "The services are checked again.";
+        var supervisor =
+                new ServiceSupervisor(
+                        host,
+                        cluster,
+                        new LocalServiceHost(tools, helper, cluster::document),
+                        this::snapshot,
+                        cluster::reports,
+                        tasks.task("services", recovery),
+                        log);
+        repeat(
+                "services",
+                Pause.of(ServiceSupervisor.PAUSE),
+                "The services are not checked",
+                recovery,
+                supervisor::update);
     }
 
     private void powerOffAfterShutdown() {

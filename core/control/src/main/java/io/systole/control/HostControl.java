@@ -3,7 +3,7 @@ package io.systole.control;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.cluster.report.Reported;
 import io.systole.control.cluster.report.RunCommandState;
-import io.systole.control.cluster.workflow.ServiceCheck;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.guest.definition.DomainHosts;
 import io.systole.model.NodeName;
 import java.time.Instant;
@@ -56,7 +56,7 @@ public interface HostControl {
                         it.execute(host, List.of(new DomainHosts.Call(DomainHosts.Verb.CHECK, vm)))
                                 .getFirst()
                                 .text())
-                .map(it -> ServiceCheck.result(vm, host, now, it))
+                .map(it -> CheckSettings.result(vm, host, now, it))
                 .orElseGet(() ->
                         new Reported.Unknown<>("only root on a host of the cluster can run it"));
     }

@@ -1,6 +1,6 @@
 package io.systole.simulated;
 
-import io.systole.control.cluster.workflow.ServiceCheck;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.model.AgentName;
 import io.systole.model.GuestCapability;
 import io.systole.model.GuestKind;
@@ -65,7 +65,7 @@ public record AgentCall(
                         step.meta("timeout")
                                 .map(text -> LenientParser.atLeast(text, 1))
                                 .orElse(DEFAULT_TIMEOUT_MILLIS)),
-                ServiceCheck.scripts(step.attributes()).contains(ServiceCheck.SCRIPT)
+                CheckSettings.scripts(step.attributes()).contains(CheckSettings.SCRIPT)
                         && !skipsScript,
                 kind,
                 waitsInBackground);

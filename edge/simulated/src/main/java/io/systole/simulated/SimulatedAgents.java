@@ -97,7 +97,9 @@ final class SimulatedAgents {
     Duration duration(AgentCall call, NodeName host) {
         // A paused guest does not shut down, so the agent destroys it shortly before the timeout.
         if (call.is(Task.STOP)
-                && isPaused(call.resource(), host)
+                && (isPaused(call.resource(), host)
+                        || (services.hasPanicked(call.resource())
+                                && running.runs(call.resource(), host)))
                 && call.timeout().compareTo(GRACE) > 0) return call.timeout().minus(GRACE);
         return Duration.ofMillis(
                         switch (call.action()) {
@@ -256,7 +258,7 @@ final class SimulatedAgents {
         return switch (call.action()) {
             case Task.START -> {
                 unhealthy.remove(resource);
-                if (!running.runs(resource, host)) services.started(resource);
+                if (!running.runs(resource, host)) services.started(resource, host);
                 running.start(resource, call.guest(), host, now);
                 services.run(call, host);
                 yield ExitCode.OK;

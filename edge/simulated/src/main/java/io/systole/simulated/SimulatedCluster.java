@@ -19,6 +19,7 @@ import io.systole.control.cluster.report.PastFencing;
 import io.systole.control.cluster.report.ReportAttributes;
 import io.systole.control.cluster.report.Reported;
 import io.systole.control.cluster.report.RunCommandState;
+import io.systole.control.cluster.report.ServiceReport;
 import io.systole.control.cluster.workflow.ShutdownSteps;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -88,6 +89,7 @@ public final class SimulatedCluster implements Cluster {
     private Optional<SimulatedDaemons> daemons = Optional.empty();
     private final SimulatedLoad load = new SimulatedLoad(this);
     private final SimulatedServices services;
+    private final SimulatedChecks checks;
     private final SimulatedStorage storage;
 
     /// Creates a cluster with all hosts off.
@@ -114,6 +116,7 @@ public final class SimulatedCluster implements Cluster {
                             facts().wake();
                         });
         services = new SimulatedServices(this, time);
+        checks = new SimulatedChecks(this, time);
         storage = new SimulatedStorage(this, time);
         agents =
                 new SimulatedAgents(
@@ -170,12 +173,13 @@ public final class SimulatedCluster implements Cluster {
     }
 
     /// Starts simulating what `systoled` does for VMs on each host: it reports load, runs prechecks, supervises migrations,
-    /// publishes host facts, and notes failed service checks.
+    /// publishes host facts, and checks services.
     public void startDaemons() {
         watch(_ -> load.notice());
         superviseMigrations();
         facts.start(Duration.ofSeconds(1));
         services.keepNotes();
+        checks.start();
     }
 
     /// Starts simulating the prechecks and the supervision of migrations.
@@ -243,6 +247,10 @@ public final class SimulatedCluster implements Cluster {
 
     public SimulatedServices services() {
         return services;
+    }
+
+    public SimulatedChecks checks() {
+        return checks;
     }
 
     public SimulatedStorage storage() {
@@ -377,6 +385,7 @@ public final class SimulatedCluster implements Cluster {
     public ReportAttributes reportAttributes() {
         return daemons.isPresent()
                 ? ReportAttributes.ofLoads(load.reports())
+                        .with(ServiceReport.TYPE, checks.reports())
                 : ReportAttributes.NONE;
     }
 

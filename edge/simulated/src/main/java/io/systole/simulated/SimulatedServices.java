@@ -4,8 +4,8 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.FailedCheck.Occasion;
 import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.cluster.workflow.FailedCheckNotes;
-import io.systole.control.cluster.workflow.ServiceCheck;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -41,11 +41,18 @@ public final class SimulatedServices {
     /// The VMs whose service will die in their next migration.
     private final Set<String> fragile = new HashSet<>();
 
-    /// The VMs whose service has died in a migration, until they are started again.
+    /// The VMs whose service has died, until they are started again.
     private final Set<String> dead = new HashSet<>();
 
     /// The VMs whose service doesn't come up even after a start.
     private final Set<String> broken = new HashSet<>();
+
+    /// The VMs whose kernel has panicked, until they are started again.
+    private final Set<String> panicked = new HashSet<>();
+
+    private record Boot(NodeName host, Instant at, Instant answersAt) {}
+
+    private final Map<String, Boot> boots = new HashMap<>();
 
     /// The VMs that have migrated since their last check.
     private final Set<String> arrived = new HashSet<>();
@@ -76,7 +83,41 @@ public final class SimulatedServices {
         broken.add(vm);
     }
 
+    /// Takes the service down until the VM is restarted.
+    public void kill(String vm) {
+        dead.add(vm);
+    }
+
+    /// The same for a guest that also ignores a request to shut down.
+    public void panic(String vm) {
+        dead.add(vm);
+        panicked.add(vm);
+    }
+
+    boolean hasPanicked(String vm) {
+        return panicked.contains(vm);
+    }
+
+    /// Lets a guest boot, also from within. Its service answers after this time.
+    public void boot(String vm, NodeName host, Duration length) {
+        dead.remove(vm);
+        panicked.remove(vm);
+        boots.put(vm, new Boot(host, time.now(), time.now().plus(length)));
+    }
+
+    Instant lastBootOn(NodeName host, String vm) {
+        return Optional.ofNullable(boots.get(vm))
+                .filter(it -> it.host.equals(host))
+                .map(Boot::at)
+                .orElse(Instant.EPOCH);
+    }
+
+    boolean answers(String vm) {
+        return isUp(vm) && !(boots.containsKey(vm) && boots.get(vm).answersAt.isAfter(time.now()));
+    }
+
     public void repair(String vm) {
+        panicked.remove(vm);
         broken.remove(vm);
         dead.remove(vm);
         cluster.running()
@@ -117,8 +158,8 @@ public final class SimulatedServices {
         return new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY);
     }
 
-    void started(String vm) {
-        dead.remove(vm);
+    void started(String vm, NodeName host) {
+        boot(vm, host, BOOT);
     }
 
     void migrated(String vm) {
@@ -129,7 +170,7 @@ public final class SimulatedServices {
     /// Returns how long the script makes the agent wait. Like the real script, it leaves a third of the operation's timeout
     /// unused, but at most 30 s.
     Duration delay(AgentCall call) {
-        Optional<ServiceCheck> check = configuredCheck(call);
+        Optional<CheckSettings> check = configuredCheck(call);
         if (check.isEmpty() || call.waitsInBackground()) return Duration.ZERO;
         Duration wanted = Duration.ZERO;
         if (call.is(Task.START))
@@ -144,9 +185,9 @@ public final class SimulatedServices {
                                 - Math.min(call.timeout().toMillis() / 3, 30_000)));
     }
 
-    private Optional<ServiceCheck> configuredCheck(AgentCall call) {
+    private Optional<CheckSettings> configuredCheck(AgentCall call) {
         return call.hasScript()
-                ? ServiceCheck.of(cluster.document(), call.resource())
+                ? CheckSettings.of(cluster.document(), call.resource())
                 : Optional.empty();
     }
 
@@ -161,7 +202,10 @@ public final class SimulatedServices {
             return false;
         }
         boolean isProbe = call.is(Task.MONITOR) && !call.recurs();
-        if (configuredCheck(call).isEmpty() || isProbe) return true;
+        if (configuredCheck(call)
+                        .filter(it -> call.is(Task.START) || !it.isPaused(time.now()))
+                        .isEmpty()
+                || isProbe) return true;
         // The service is checked after a start, and in the first call after a migration. Any other
         // call does nothing while the script waits in the background. Otherwise it records its
         // result only if the VM was never checked before, or if the service is up.
@@ -199,7 +243,7 @@ public final class SimulatedServices {
                     boolean isStillWanted =
                             isLatest
                                     && isAwaited(vm)
-                                    && ServiceCheck.of(cluster.document(), vm).isPresent();
+                                    && CheckSettings.of(cluster.document(), vm).isPresent();
                     boolean answers = isUp(vm) && !cluster.now().isBefore(booted);
                     boolean hasTime = cluster.now().plus(RECORDING_TIME).isBefore(wait.until());
                     if (isStillWanted && !answers && hasTime) {
@@ -228,21 +272,27 @@ public final class SimulatedServices {
 
     /// Runs the service check on request. If the service is still down, the recorded earlier failure is kept and returned.
     Optional<FailedCheck> checkNow(String vm, NodeName host) {
-        return FailedCheckNotes.noted(cluster.document()).stream()
-                .filter(it -> it.resource().equals(vm) && !isUp(vm))
-                .findFirst()
-                .or(() -> check(vm, host, Occasion.OTHER));
+        return check(vm, host, Occasion.OTHER);
     }
 
     /// Runs the service check, and returns the failure, or empty if it has passed.
     private Optional<FailedCheck> check(String vm, NodeName host, Occasion occasion) {
         checked.add(vm);
         arrived.remove(vm);
+        Optional<FailedCheck> earlier =
+                FailedCheckNotes.noted(cluster.document()).stream()
+                        .filter(it -> it.resource().equals(vm) && occasion != Occasion.START)
+                        .findFirst();
         if (isUp(vm)) {
-            change(FailedCheckNotes.without(cluster.document(), vm));
+            if (earlier.filter(
+                            it ->
+                                    it.occasion() == Occasion.OUTSIDE
+                                            || it.occasion() == Occasion.REGULAR)
+                    .isEmpty()) change(FailedCheckNotes.without(cluster.document(), vm));
             return Optional.empty();
         }
-        String spec = ServiceCheck.of(cluster.document(), vm).orElseThrow().spec();
+        if (earlier.isPresent()) return earlier;
+        String spec = CheckSettings.of(cluster.document(), vm).orElseThrow().spec();
         return Optional.of(noteFailure(vm, host, occasion, spec + ": " + REFUSED));
     }
 

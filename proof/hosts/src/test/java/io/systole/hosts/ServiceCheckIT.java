@@ -78,8 +78,35 @@ class ServiceCheckIT {
                         Duration.ofSeconds(2),
                         () -> !target.run("cibadmin --query").contains("systole-unhealthy"));
                 assertEquals(List.of(), watch.interruptionsOfGuests());
+                aXenGuestIsRestartedAndPoweredOff(cluster, daemon);
             }
         }
+    }
+
+    private static void aXenGuestIsRestartedAndPoweredOff(Cluster cluster, Systoled daemon) {
+        Host host = cluster.host("xen2");
+        for (Host it : cluster.hosts())
+            it.run(
+                    "printf '#!/bin/sh\\n[ $(id -un) = hacluster ] && [ ! -e /shared/dead ] || exit 2' | install -D /dev/stdin /etc/systole/checks/own");
+        until(
+                "the hosts have found the command",
+                Duration.ofSeconds(2),
+                () ->
+                        daemon.attempt(
+                                        "check dom command:own --every 2s --restart-after 20s --timeout 1s")
+                                .succeeded());
+        until(
+                "it has passed",
+                () -> host.run("attrd_updater -Q -n systole-services").contains("pass dom"));
+        host.run("touch /shared/dead");
+        until("dom has booted again", () -> cluster.boots("dom") == 2);
+        host.run("rm /shared/dead");
+        cluster.untilIdle();
+        // As a guest that ignores the request to shut down.
+        cluster.nextTime("stop", "dom", "while xl list dom; do sleep 1; done");
+        daemon.systole("stop dom --hard");
+        assertEquals(List.of(), cluster.failures());
+        assertEquals(1, cluster.boots("db"));
     }
 
     private static void serve(Host host) {

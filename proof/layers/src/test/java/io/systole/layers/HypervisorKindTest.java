@@ -21,6 +21,7 @@ class HypervisorKindTest {
 
     private static final List<String> ASKING =
             List.of(
+                    "AgentContext.isOfLibvirt",
                     "ConvergenceOptions.isQemu",
                     "Definition.of",
                     "DomainComparison.isDomainXml",
@@ -37,6 +38,8 @@ class HypervisorKindTest {
     private static final List<String> NAMING =
             List.of(
                     "AddCommand.parameters",
+                    "AgentContext.about",
+                    "AgentContext.guest",
                     "AgentName.guest",
                     "AgentName.isLibvirtOrXen",
                     "AgentName.isVm",

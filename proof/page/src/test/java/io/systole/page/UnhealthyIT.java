@@ -24,6 +24,9 @@ class UnhealthyIT extends BrowserFixture {
 
             click(page.locator("body"), LINK, "Timeline");
             assertThat(page.locator(".log")).containsText("db became unhealthy on kvm");
+            assertThat(page.locator(".log")).containsText("The service of db was down for");
+            assertThat(page.locator(".services .migrating")).hasCount(1);
+            assertThat(page.locator(".services .down")).hasCount(1);
         }
     }
 }

@@ -47,6 +47,7 @@ final class FaultCommands {
                     "sicken VM            it runs, but each monitor fails until it is restarted",
                     "lose-service VM      its service does not survive its next migration",
                     "break-service VM     its service is down, also after a restart",
+                    "panic VM             its kernel hangs until it is restarted",
                     "repair-service VM    its service is up again",
                     "lie-migration VM     its next migration reports a failure, though the VM has arrived");
 
@@ -135,6 +136,10 @@ final class FaultCommands {
                             changeService(
                                     cluster.services()::breakDown,
                                     "is down. Only a check will notice");
+                    case "panic" ->
+                            changeService(
+                                    cluster.services()::panic,
+                                    "is down with its kernel. Only a check will notice");
                     case "repair-service" -> changeService(cluster.services()::repair, "is up");
                     default -> null;
                 });

@@ -4,11 +4,13 @@ import io.systole.cib.document.Element;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.TimeArgument;
 import io.systole.cli.render.HistoryText;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.past.history.Availability;
 import io.systole.control.past.history.ExplainedHistory;
 import io.systole.control.past.history.PastDecisions;
 import io.systole.model.NodeName;
@@ -16,6 +18,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine;
@@ -35,6 +39,9 @@ public final class HistoryCommand extends ClusterCommand {
     private final Value<String> since =
             options.named("--since")
                     .text("TIME", "90m, 12h, 7d (the default) or a date, with or without a time.");
+    private final Flag summary =
+            options.named("--summary")
+                    .flag("Show each VM's availability and longest interruption instead.");
     private final HistoryOptions source = new HistoryOptions(options);
 
     public HistoryCommand(ClusterAccess access) {
@@ -60,6 +67,7 @@ public final class HistoryCommand extends ClusterCommand {
         ZoneId zone = ZoneId.systemDefault();
         PastDecisions decisions = source.decisions(this);
         Instant from = TimeArgument.past(since.given().orElse(USUAL_TIME), decisions.now(), zone);
+        if (summary.isGiven()) return summarize(decisions, from);
         ExplainedHistory history =
                 decisions.about(
                         name.given()
@@ -72,7 +80,8 @@ public final class HistoryCommand extends ClusterCommand {
                         && history.hosts().isEmpty()
                         && history.alarms().isEmpty()
                         && history.failedChecks().isEmpty()
-                        && history.followedDisks().isEmpty();
+                        && history.followedDisks().isEmpty()
+                        && history.serviceOutages().stream().allMatch(it -> it.until().isEmpty());
         // The name is validated only if nothing was found, because the history may be about a VM
         // that has since been removed.
         if (isEmpty) name.given().ifPresent(it -> requireKnown(it, decisions.document()));
@@ -88,6 +97,17 @@ public final class HistoryCommand extends ClusterCommand {
                                                 : text.table(history)));
         if (!source.format.isData()) text.renderGaps(history.gaps()).ifPresent(err()::println);
         out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+
+    private int summarize(PastDecisions decisions, Instant from) {
+        name.given().ifPresent(it -> known("VM", it, ResourceSettings.ids(decisions.document())));
+        Optional<Set<String>> meant = name.given().map(it -> withMembers(it, decisions.document()));
+        List<Availability> vms =
+                decisions.availability(from).stream()
+                        .filter(it -> meant.isEmpty() || meant.get().contains(it.vm()))
+                        .toList();
+        print(source.format.render(() -> Map.of("vms", vms), () -> HistoryText.summary(vms)));
         return CommandLine.ExitCode.OK;
     }
 

@@ -56,7 +56,8 @@ final class HistoryShowCommand extends ClusterCommand {
                                                 /* alarms= */ List.of(),
                                                 /* failedChecks= */ List.of(),
                                                 /* followedDisks= */ List.of(),
-                                                /* gaps= */ List.of())),
+                                                /* gaps= */ List.of(),
+                                                /* serviceOutages= */ List.of())),
                         () ->
                                 text.renderHosts(hosts)
                                         + decisions.stream()

@@ -5,6 +5,7 @@ import io.systole.cli.command.Failure;
 import io.systole.control.cluster.report.PastFencing;
 import io.systole.control.cluster.report.Reported;
 import io.systole.control.cluster.secret.Disclosure;
+import io.systole.control.past.history.Availability;
 import io.systole.control.past.history.ClusterHistory;
 import io.systole.control.past.history.ConfigurationHistory;
 import io.systole.control.past.history.ExplainedDecision;
@@ -70,7 +71,13 @@ record JournalHistory(
                 history.alarms(),
                 history.failedChecks(),
                 history.followedDisks(),
-                history.gaps());
+                history.gaps(),
+                history.timeline().serviceOutages());
+    }
+
+    @Override
+    public List<Availability> availability(Instant from) {
+        return read(cibs -> Availability.of(cibs, from, now()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.systole.cli.render;
 
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.cluster.edit.FollowedDisks;
+import io.systole.control.past.history.Availability;
 import io.systole.control.past.history.ClusterHistory.Gap;
 import io.systole.control.past.history.ExplainedDecision;
 import io.systole.control.past.history.ExplainedDecision.ExplainedChange;
@@ -9,9 +10,12 @@ import io.systole.control.past.history.ExplainedHistory;
 import io.systole.control.past.history.FalseAlarm;
 import io.systole.control.past.history.PastResourceChange;
 import io.systole.control.past.history.PastResourceChange.Result;
+import io.systole.control.past.history.ServiceOutage;
 import io.systole.control.past.trace.HostEvent;
 import io.systole.control.text.output.Columns;
+import io.systole.model.Interval;
 import io.systole.model.NodeName;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /// Formats the output of `systole history`: a table of events, one decision with all its reasons, or maps for JSON and
 /// YAML.
@@ -63,6 +68,20 @@ public record HistoryText(ZoneId zone) {
                             check.at(),
                             check.resource() + " became unhealthy",
                             check.because()));
+        for (ServiceOutage it : history.serviceOutages())
+            it.until()
+                    .ifPresent(end ->
+                            rows.add(
+                                    new Row(
+                                            "-",
+                                            end,
+                                            "the service of %s was down for %d s"
+                                                    .formatted(
+                                                            it.resource(),
+                                                            seconds(
+                                                                    Duration.between(
+                                                                            it.from(), end))),
+                                            "since " + time(it.from()))));
         for (FollowedDisks it : history.followedDisks())
             rows.add(
                     new Row(
@@ -94,6 +113,36 @@ public record HistoryText(ZoneId zone) {
         cells.add(List.of("N", "WHEN", "WHAT", "WHY"));
         for (Row row : rows)
             cells.add(List.of(row.number(), time(row.at()), row.what(), row.why()));
+        return Columns.of(cells);
+    }
+
+    /// The share is rounded down, so that only a VM without an interruption has 100 %.
+    public static String summary(List<Availability> vms) {
+        var cells = new ArrayList<List<String>>();
+        cells.add(
+                List.of(
+                        "VM",
+                        "JUDGED BY",
+                        "AVAILABLE",
+                        "INTERRUPTIONS",
+                        "DOWN",
+                        "LONGEST",
+                        "NOT OBSERVED"));
+        LongFunction<String> time = seconds -> new Interval(seconds * 1000).readable();
+        for (Availability it : vms) {
+            long observed = it.up() + it.down();
+            cells.add(
+                    List.of(
+                            it.vm(),
+                            it.checked() ? "its check" : "its agent",
+                            observed <= 0
+                                    ? "unknown"
+                                    : BigDecimal.valueOf(it.up() * 100_000 / observed, 3) + " %",
+                            Integer.toString(it.interruptions()),
+                            time.apply(it.down()),
+                            time.apply(it.longest()),
+                            time.apply(it.notObserved())));
+        }
         return Columns.of(cells);
     }
 
@@ -214,6 +263,7 @@ public record HistoryText(ZoneId zone) {
         json.put("failedChecks", history.failedChecks());
         json.put("followedDisks", history.followedDisks());
         json.put("gaps", history.gaps());
+        json.put("serviceOutages", history.serviceOutages());
         return json;
     }
 

@@ -83,12 +83,16 @@ public final class ChangeOptions {
 
     /// Parses the value of `--timeout`.
     static Duration duration(String text) {
+        return duration("--timeout", text);
+    }
+
+    static Duration duration(String option, String text) {
         return Interval.parse(text)
                 .orElseThrow(() ->
                         new Failure(
                                 Failure.USAGE,
-                                "--timeout needs a time such as 90s, 10m or 2h, not '%s'"
-                                        .formatted(text)))
+                                "%s needs a time such as 90s, 10m or 2h, not '%s'"
+                                        .formatted(option, text)))
                 .toDuration();
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.cli.request;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
@@ -9,6 +10,7 @@ import io.systole.cli.command.Options.Value;
 import io.systole.control.ClusterReply;
 import io.systole.control.HostControl;
 import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.request.change.CleanUpRisk;
 import io.systole.model.NodeName;
 import java.util.Optional;
@@ -81,6 +83,12 @@ public final class CleanupCommand extends ClusterCommand {
         out().println(
                         "The failures of %s are cleared. The cluster probes it, and starts it if it should run."
                                 .formatted(name));
+        if (CheckSettings.isRegular(cluster.document(), name)
+                && ResourceSettings.value(cluster.document(), name, FailedCheck.ATTRIBUTE)
+                        .isPresent())
+            out().println(
+                            "%s stays unhealthy until its check passes. To suspend that: systole check %1$s --pause 2h"
+                                    .formatted(name));
         return CommandLine.ExitCode.OK;
     }
 }

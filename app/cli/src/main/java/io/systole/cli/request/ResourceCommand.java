@@ -3,6 +3,7 @@ package io.systole.cli.request;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.cluster.edit.NameLookup;
 import io.systole.control.request.change.CancelMigration;
@@ -12,11 +13,14 @@ import io.systole.control.request.change.StartResource;
 import io.systole.control.request.change.StopResource;
 import io.systole.control.request.change.UnpinResource;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /// A generic command that submits a request for a single resource, such as `systole stop VM`.
 public final class ResourceCommand extends ClusterCommand {
-    private final Function<String, Request> request;
+    private final BiFunction<String, Boolean, Request> request;
+    private final Optional<Flag> hard;
     private final Value<String> resource =
             options.positional("1", String.class, "VM", "The VM, or any other resource.");
     private final ChangeOptions change = new ChangeOptions(options);
@@ -28,7 +32,25 @@ public final class ResourceCommand extends ClusterCommand {
             List<String> exitCodes,
             Function<String, Request> request,
             String... examples) {
+        this((vm, _) -> request.apply(vm), access, name, header, exitCodes, examples);
+    }
+
+    /// @param request gets the resource, and whether `--hard` is given
+    private ResourceCommand(
+            BiFunction<String, Boolean, Request> request,
+            ClusterAccess access,
+            String name,
+            String header,
+            List<String> exitCodes,
+            String... examples) {
         super(access);
+        hard =
+                Optional.of(name)
+                        .filter(List.of("stop", "restart")::contains)
+                        .map(_ ->
+                                options.named("--hard")
+                                        .flag(
+                                                "Power the guest off, without a shutdown. It loses what it has not written."));
         this.request = request;
         // Only the commands that stop or start a VM have `--force`.
         if (List.of("start", "stop", "restart").contains(name)) change.withForcedLoss(options);
@@ -58,26 +80,26 @@ public final class ResourceCommand extends ClusterCommand {
 
     public static ResourceCommand stop(ClusterAccess access) {
         return new ResourceCommand(
+                StopResource::new,
                 access,
                 "stop",
                 "Stop a VM until it is started again.",
                 ExitCodes.change(
                         "11:other resources would be interrupted, and --yes is missing; with --plan: anything would be",
                         "12:refused, or the VM does not stop"),
-                StopResource::new,
                 "  systole stop web --plan     what else would stop",
                 "  systole stop web --reason 'restore from backup'");
     }
 
     public static ResourceCommand restart(ClusterAccess access) {
         return new ResourceCommand(
+                RestartResource::new,
                 access,
                 "restart",
                 "Stop a VM and start it again.",
                 ExitCodes.change(
                         "11:other resources would be interrupted, and --yes is missing; with --plan: anything would be",
                         "12:refused, or the VM does not start again"),
-                RestartResource::new,
                 "  systole restart web");
     }
 
@@ -100,6 +122,8 @@ public final class ResourceCommand extends ClusterCommand {
                         resource.given().orElseThrow(),
                         NameLookup.startable(cluster.document()));
         return new RequestExecution(cluster, change, this)
-                .run(request.apply(name).madeIn(cluster.document()));
+                .run(
+                        request.apply(name, hard.filter(Flag::isGiven).isPresent())
+                                .madeIn(cluster.document()));
     }
 }

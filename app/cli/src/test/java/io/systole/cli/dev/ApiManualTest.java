@@ -52,7 +52,7 @@ class ApiManualTest {
         for (String state : found("state=\"([\\w-]+)", served))
             assertTrue(page("operate/monitoring.md").contains("`" + state + "`"), state);
         for (String series : found("(systole_[^)]+)", page("alerts.yml"))) {
-            String[] words = series.replace("state=", "").split("\\W+");
+            String[] words = series.replace("state=", "").split("[^\\w-]+");
             assertTrue(found(name, served).contains(words[0]), series);
             for (int i = 1; i < words.length; i++)
                 assertTrue(

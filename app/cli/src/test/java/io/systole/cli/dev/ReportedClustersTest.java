@@ -5,18 +5,24 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.Output;
+import io.systole.cli.command.CommandLines;
+import io.systole.cli.simulate.AuditCommand;
+import io.systole.cli.simulate.Simulate;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /// Clusters that people reported, run on simulated hosts.
 @Isolated("replaces the standard streams")
@@ -351,5 +357,51 @@ class ReportedClustersTest {
         assertShown(
                 "At risk: the cluster ignores the loss of its quorum.",
                 "Danger: The cluster ignores");
+    }
+
+    @Test
+    void aServiceThatDiesAtAnyTimeIsNoticedByARegularCheck() {
+        dev(
+                "guest-hangs",
+                "doctor",
+                "check db --every 10s",
+                "break-service db",
+                "wait 60",
+                "status",
+                "drain n1");
+        assertShown(
+                "systole check db --every 10s",
+                "At risk: db is unhealthy",
+                "db is unhealthy already");
+        assertFalse(Output.shows(out.toString(), "failed after its migration"), out::toString);
+    }
+
+    private int run(CommandLine command, String file, String... words) {
+        return CommandLines.configure(command)
+                .setOut(new PrintWriter(out))
+                .execute(
+                        Stream.concat(
+                                        Stream.of(REPORTS.resolve(file + ".xml").toString()),
+                                        Stream.of(words))
+                                .toArray(String[]::new));
+    }
+
+    @Test
+    void anAuditNamesAVmThatKeepsFailing() {
+        assertEquals(11, run(new CommandLine(new AuditCommand().command()), "crash-loop"));
+        assertShown("db has failed 40 times on n1, last at 2027-01-01", "systole history db");
+    }
+
+    @Test
+    void aHoldIsNoReasonForTheRestartOfAContainer() {
+        run(
+                new CommandLine(new Simulate().command()),
+                "nagios-check",
+                "-i",
+                "db-port_monitor_10000@n1=1",
+                "--why",
+                "db");
+        assertShown("because the monitor of db-port on n1 failed");
+        assertFalse(out.toString().contains("is kept"), out::toString);
     }
 }

@@ -13,10 +13,10 @@ import io.systole.control.ClusterReply;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.cluster.workflow.EarlierConfiguration;
 import io.systole.control.cluster.workflow.FailedCheckNotes;
 import io.systole.control.cluster.workflow.MaintenanceRun;
-import io.systole.control.cluster.workflow.ServiceCheck;
 import io.systole.control.past.history.CibUpdate;
 import io.systole.control.past.history.ClusterHistory;
 import io.systole.control.past.history.JournalEntry;
@@ -72,12 +72,18 @@ class CheckTest extends SimulatedCommands {
         expect(0, "check domU1 tcp://db:3306 --plan");
         expect(0, "check domU1 https://db/up?a=1&b=2 --timeout 5m");
         assertEquals(
-                Optional.of(new ServiceCheck("https://db/up?a=1&b=2", Duration.ofMinutes(5))),
-                ServiceCheck.of(cluster.document(), "domU1"));
+                Optional.of(
+                        new CheckSettings(
+                                "https://db/up?a=1&b=2",
+                                Duration.ofMinutes(5),
+                                Optional.of(Duration.ofSeconds(10)),
+                                Optional.empty(),
+                                Optional.empty())),
+                CheckSettings.of(cluster.document(), "domU1"));
         type("doctor");
         assertFalse(out.contains("domU1 does not work"), out);
         expect(0, "check domU1 --remove");
-        assertFalse(cluster.document().toString().contains(ServiceCheck.SCRIPT));
+        assertFalse(cluster.document().toString().contains(CheckSettings.SCRIPT));
         assertNothingStopped();
     }
 
@@ -293,7 +299,7 @@ class CheckTest extends SimulatedCommands {
 
     /// With a script of the administrator's own, only the history has the failure at first.
     @ParameterizedTest
-    @ValueSource(strings = {"/bin/own", ServiceCheck.SCRIPT})
+    @ValueSource(strings = {"/bin/own", CheckSettings.SCRIPT})
     void aFailedMigrationCheckOutlastsTheOtherOptions(String script) {
         meta("on-change", "keep");
         meta("migration-check", "20");

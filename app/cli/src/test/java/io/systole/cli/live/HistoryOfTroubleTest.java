@@ -173,4 +173,27 @@ class HistoryOfTroubleTest extends SimulatedCommands {
             assertReported(host + " was fenced by ");
         }
     }
+
+    @Test
+    void aServiceIsDownUntilItAnswersAndAPauseIsNotObserved() throws IOException {
+        cluster.startDaemons();
+        assertEquals(0, type("check db mysql://db --pause 1h"), out + err);
+        cluster.runTo(cluster.now().plusSeconds(3630));
+        cluster.resourceFaults().crash("db");
+        cluster.runTo(cluster.now().plusSeconds(120));
+        String source = journal();
+        type("history db" + source);
+        int vm = Integer.parseInt(line("db restarted").replaceFirst(".*down for (\\d+) s.*", "$1"));
+        int service =
+                Integer.parseInt(
+                        line("the service of db").replaceFirst(".*down for (\\d+) s.*", "$1"));
+        assertEquals(vm + 15.0, service, 1, "it answers 15 s after its start");
+        type("history --summary --since 5h" + source);
+        assertTrue(
+                line("its check")
+                        .matches("db +its check +99\\.8\\d+ % +1 +(\\d\\ds) +\\1 +1h1[45]m.*"),
+                out);
+        assertTrue(
+                line("desk-1").matches("desk-1 +its agent +100\\.000 % +0 +0s +0s +1[45]m.*"), out);
+    }
 }

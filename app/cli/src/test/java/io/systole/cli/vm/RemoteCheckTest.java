@@ -1,6 +1,6 @@
 package io.systole.cli.vm;
 
-import io.systole.control.cluster.workflow.ServiceCheck;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.model.Policy;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +22,7 @@ class RemoteCheckTest {
         vms.pass();
         vms.expectRefusal(
                 "check app tcp://app:80", 12, "app runs on the remote node far, which lacks");
-        vms.hosts.files.put("far:" + ServiceCheck.SCRIPT, "");
+        vms.hosts.files.put("far:" + CheckSettings.SCRIPT, "");
         vms.expectRefusal("check app tcp://app:80 --plan", 10, "Without it, app can't run on far");
     }
 }

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.control.guest.definition.Definition;
 import io.systole.control.guest.definition.ParseResult;
+import io.systole.host.check.ServiceProber;
 import io.systole.host.files.FileErrors;
 import io.systole.host.helper.HelperService;
 import io.systole.host.helper.StateCommands;
+import io.systole.host.service.CheckGuestCommand;
 import io.systole.pacemaker.tools.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 /// | arguments | what it does |
 /// |---|---|
 /// | `serve` | answers `systoled` on the socket that systemd passes as the standard input |
+/// | `check ACTION [ARGUMENT]` | checks the service of a VM, for the script `check-guest` |
 /// | `hook EVENT` | restores or saves the state files of the domain on the standard input |
 /// | `save-state` | copies the state files for the definition on the standard input |
 /// | `reset-state tpm\|nvram` | gives up that saved state of the definition on the standard input |
@@ -31,12 +34,20 @@ public final class HelperMain {
 
     private HelperMain() {}
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws InterruptedException {
         try {
             String command = arguments.length > 0 ? arguments[0] : "";
             String argument = arguments.length > 1 ? arguments[1] : "";
             switch (command) {
                 case "serve" -> serve();
+                case "check" ->
+                        System.exit(
+                                new CheckGuestCommand(
+                                                Programs.ofThisHost(),
+                                                ServiceProber.ofThisHost(),
+                                                System.getenv(),
+                                                System.out::println)
+                                        .run(argument, arguments.length > 2 ? arguments[2] : "0"));
                 case "hook" -> {
                     if (argument.equals("prepare")) state().prepare(input());
                     if (argument.equals("release")) state().release(input(), System.err::println);
@@ -55,7 +66,7 @@ public final class HelperMain {
                                         new String(Files.readAllBytes(Path.of(argument)), UTF_8)));
                 default -> {
                     System.err.println(
-                            "usage: helper serve | hook EVENT | save-state | reset-state tpm|nvram | try-directory DIR | try-hook | install-hook | upgrade-hook | domain-name FILE");
+                            "usage: helper serve | check ACTION [ARGUMENT] | hook EVENT | save-state | reset-state tpm|nvram | try-directory DIR | try-hook | install-hook | upgrade-hook | domain-name FILE");
                     System.exit(USAGE);
                 }
             }

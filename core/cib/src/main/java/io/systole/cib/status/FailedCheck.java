@@ -34,9 +34,13 @@ public record FailedCheck(
     public enum Occasion {
         START,
         MIGRATION,
-        OTHER;
+        OTHER,
+        /// Regular attempts have failed in a row. The time is that of the first.
+        REGULAR,
+        /// The same only on other hosts, while the check passes on the VM's own.
+        OUTSIDE;
 
-        private String word() {
+        public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
@@ -108,6 +112,8 @@ public record FailedCheck(
                     case START -> "after its start on ";
                     case MIGRATION -> "after its migration to ";
                     case OTHER -> "on ";
+                    case REGULAR -> "since %s on ".formatted(at);
+                    case OUTSIDE -> "since %s from outside, but passes on ".formatted(at);
                 };
         return (hasRun ? "its check has failed " : "its check could not run ")
                 + when
@@ -117,9 +123,12 @@ public record FailedCheck(
 
     /// Returns a sentence about the unhealthy VM, without a full stop.
     public String describe() {
-        return resource + " is unhealthy: " + because();
+        return resource
+                + (occasion == Occasion.OUTSIDE ? " is cut off: " : " is unhealthy: ")
+                + because();
     }
 
+    /// Returns the next step for a check that is not regular.
     public String advice() {
         return "%s%s To dismiss the report: systole cleanup %s"
                 .formatted(
@@ -132,8 +141,8 @@ public record FailedCheck(
 
     /// Whether this is a network check that got no answer at all.
     private boolean isUnanswered() {
-        return output.matches("(tcp|https?)://.*")
-                && !output.matches(".*(Connection refused|HTTP status).*");
+        return output.matches("(tcp|https?|mysql|postgresql)://.*")
+                && !output.matches(".*(Connection refused|HTTP status|: error ).*");
     }
 
     public boolean concerns(String resourceOrHost) {

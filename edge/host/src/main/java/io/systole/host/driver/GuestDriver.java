@@ -8,6 +8,7 @@ import io.systole.control.guest.facts.GuestNeeds;
 import io.systole.control.guest.migration.Hypervisor;
 import io.systole.control.guest.migration.Hypervisor.Guest;
 import io.systole.control.guest.migration.Hypervisor.Job;
+import io.systole.host.check.GuestAgent;
 import io.systole.host.protocol.HypervisorLoad;
 import io.systole.host.protocol.ListedDomain;
 import io.systole.model.GuestKind;
@@ -15,9 +16,11 @@ import io.systole.model.NodeName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// The root helper's access to one hypervisor of this host. Implementations are thread-safe.
 ///
@@ -123,4 +126,32 @@ public interface GuestDriver {
     default Optional<DiskJob> diskJob(String domain) throws IOException {
         return Optional.empty();
     }
+
+    /// Returns a clause unless the guest runs here, and the hypervisor is not moving or saving it.
+    Optional<String> whyNotRunning(String domain) throws IOException;
+
+    /// Returns the file or device of a disk's source in a definition.
+    default Path path(String source) throws IOException {
+        return Path.of(source);
+    }
+
+    /// Begins or continues to listen for reboots, where [#bootedBefore] needs that.
+    default void watchReboots() throws IOException {}
+
+    /// Returns a time after which the guest has not booted on this host, also not from within; empty if that is unknown.
+    default Optional<Instant> bootedBefore(String domain) throws IOException {
+        return Optional.empty();
+    }
+
+    default Optional<GuestAgent> agent(String domain) {
+        return Optional.empty();
+    }
+
+    /// Returns how many requests the guest has made to its disks.
+    default OptionalLong diskRequests(String domain) throws IOException {
+        return OptionalLong.empty();
+    }
+
+    /// Ends the guest at once.
+    void powerOff(String domain) throws IOException;
 }

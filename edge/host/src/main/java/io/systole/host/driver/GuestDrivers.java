@@ -19,8 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -182,5 +184,30 @@ public final class GuestDrivers {
     public void clearCaches() {
         xl.clearCaches();
         libvirt.values().forEach(GuestDriver::clearCaches);
+    }
+
+    /// Powers a guest off, but only while its resource agent is stopping it.
+    ///
+    /// @param diskRequests if present, the guest must not have made more
+    /// @return whether that was done
+    public boolean endStoppingGuest(LocalVm vm, OptionalLong diskRequests) throws IOException {
+        if (!exists(vm)
+                || (diskRequests.isPresent()
+                        && !diskRequests.equals(vm.driver().diskRequests(vm.domain()))))
+            return false;
+        if (host.processes(Pattern.compile("/resource\\.d/\\S+ stop$")).stream()
+                .noneMatch(it -> it.hasInEnvironment("OCF_RESOURCE_INSTANCE=" + vm.resource())))
+            return false;
+        try {
+            vm.driver().powerOff(vm.domain());
+            return true;
+        } catch (IOException failure) {
+            if (exists(vm)) throw failure;
+            return false;
+        }
+    }
+
+    private static boolean exists(LocalVm vm) throws IOException {
+        return vm.driver().list(Map.of()).stream().anyMatch(it -> it.name().equals(vm.domain()));
     }
 }

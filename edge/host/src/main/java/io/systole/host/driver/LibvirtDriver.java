@@ -46,7 +46,7 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
                                     "((no_verify|no_tty)=[01]|(keyfile|pkipath)=/[\\w./-]+)"));
 
     final HostSystem host;
-    private final String uri;
+    final String uri;
     private final LibvirtGuests guests;
     private final LibvirtRunDirectory runDirectory;
     private final ComparisonCache comparisons = new ComparisonCache();
@@ -235,5 +235,29 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
                         shortName
                                 + parameters.getOrDefault("migration_network_suffix", "")
                                 + target.substring(shortName.length()));
+    }
+
+    @Override
+    public Optional<String> whyNotRunning(String domain) throws IOException {
+        // Other URIs can name a program, which would run as root.
+        if (!isLocal()) throw new IOException("its hypervisor is not this host's");
+        String state = query("domstate", "--domain", domain).strip();
+        if (migration(domain) == Migration.OUTGOING) return Optional.of("it is migrating");
+        return state.matches("running|idle") ? Optional.empty() : Optional.of("it is " + state);
+    }
+
+    @Override
+    public Path path(String source) throws IOException {
+        String[] volume = source.split("/", 2);
+        return Path.of(
+                volume[0].isEmpty() || volume.length < 2
+                        ? source
+                        : query("vol-path", "--pool", volume[0], "--vol", volume[1]).strip());
+    }
+
+    @Override
+    public void powerOff(String domain) throws IOException {
+        if (!isLocal()) throw new IOException("its hypervisor is not this host's");
+        change("destroy", "--domain", domain);
     }
 }

@@ -7,11 +7,13 @@ import io.systole.control.guest.definition.Definition;
 import io.systole.control.guest.facts.GuestNeeds;
 import io.systole.control.guest.migration.Hypervisor;
 import io.systole.control.guest.migration.Hypervisor.Job;
+import io.systole.host.check.GuestAgent;
 import io.systole.host.driver.HostSystem.RootProcess;
 import io.systole.host.protocol.HypervisorLoad;
 import io.systole.host.protocol.ListedDomain.Migration;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,12 +33,23 @@ final class QemuDriver extends LibvirtDriver {
     private static final Pattern MIGRATING_VIRSH = Pattern.compile("^(\\S*/)?virsh .*\\bmigrate ");
 
     private final QemuStatusFiles statusFiles;
+    private final BootListener boots;
 
     /// As of the last [#offer].
     private volatile Optional<QemuPlatform> platform = Optional.empty();
 
     QemuDriver(HostSystem host, String uri, LibvirtGuests guests) {
         super(host, uri, guests);
+        this.boots =
+                new BootListener(
+                        List.of(
+                                "virsh",
+                                "--readonly",
+                                "--connect",
+                                uri,
+                                "event",
+                                "--all",
+                                "--loop"));
         this.statusFiles = new QemuStatusFiles(host.root());
     }
 
@@ -239,5 +252,30 @@ final class QemuDriver extends LibvirtDriver {
     @Override
     public Optional<DiskJob> diskJob(String domain) throws IOException {
         return statusFiles.diskJob(domain);
+    }
+
+    @Override
+    public void watchReboots() throws IOException {
+        boots.keepListening();
+    }
+
+    @Override
+    public Optional<Instant> bootedBefore(String domain) {
+        return boots.bootedBefore(domain);
+    }
+
+    @Override
+    public Optional<GuestAgent> agent(String domain) {
+        return Optional.of(new GuestAgent(host.programs(), kind(), uri, domain));
+    }
+
+    @Override
+    public OptionalLong diskRequests(String domain) throws IOException {
+        return LOAD_STATISTIC
+                .matcher(query("domstats", "--block", "--domain", domain))
+                .results()
+                .filter(it -> it.group(1).endsWith(".reqs"))
+                .mapToLong(it -> Long.parseLong(it.group(2)))
+                .reduce(Long::sum);
     }
 }

@@ -4,6 +4,7 @@ import io.systole.control.guest.definition.Definition;
 import io.systole.control.guest.facts.GuestNeeds;
 import io.systole.host.protocol.HypervisorLoad;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,5 +48,10 @@ final class XenLibvirtDriver extends LibvirtDriver {
     @Override
     public HypervisorLoad load(Map<String, String> resources) throws IOException {
         return new Xl(host).load(resources);
+    }
+
+    @Override
+    public Optional<Instant> bootedBefore(String domain) throws IOException {
+        return new Xl(host).createdBefore(domain);
     }
 }

@@ -8,8 +8,12 @@ import io.systole.control.guest.xen.XenDomain.State;
 import io.systole.host.files.FileErrors;
 import io.systole.host.protocol.HypervisorLoad;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -160,5 +164,19 @@ record Xl(HostSystem host) {
                             "--property=DefaultDependencies=no"));
         command.addAll(List.of("xl", "destroy", Integer.toString(id)));
         host.run("xl destroy", LIMIT, command);
+    }
+
+    Optional<Row> find(String domain) throws IOException {
+        return list().stream().filter(it -> it.name.equals(domain)).findFirst();
+    }
+
+    /// Returns a time at which the domain existed. Each boot has a new one, for which Xen's library writes a file.
+    Optional<Instant> createdBefore(String domain) throws IOException {
+        Optional<String> prefix = find(domain).map(it -> "userdata-d." + it.id + ".");
+        var times = new ArrayList<Instant>();
+        for (Path file : FileErrors.list(host.root().resolve("var/lib/xen")))
+            if (prefix.filter(String.valueOf(file.getFileName())::startsWith).isPresent())
+                times.add(Files.getLastModifiedTime(file).toInstant());
+        return times.stream().max(Comparator.naturalOrder());
     }
 }

@@ -265,4 +265,26 @@ final class XlDriver implements GuestDriver {
     public void abort(String resource, String domain) throws IOException {
         migrations.abort(domain);
     }
+
+    @Override
+    public Optional<String> whyNotRunning(String domain) throws IOException {
+        return list(Map.of()).stream()
+                        .anyMatch(it ->
+                                it.name().equals(domain)
+                                        && it.state() == State.RUNNING
+                                        && it.migration() == Migration.NONE)
+                ? Optional.empty()
+                : Optional.of("it is paused, rebooting or migrating");
+    }
+
+    @Override
+    public Optional<Instant> bootedBefore(String domain) throws IOException {
+        return xl.createdBefore(domain);
+    }
+
+    @Override
+    public void powerOff(String domain) throws IOException {
+        Optional<Xl.Row> row = xl.find(domain).filter(it -> it.id() != 0);
+        if (row.isPresent()) xl.destroy(row.get().id());
+    }
 }

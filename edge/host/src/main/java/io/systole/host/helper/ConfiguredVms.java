@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.DependencyGraph;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.guest.migration.Hypervisor.Guest;
 import io.systole.control.guest.migration.PrecheckPolicy;
 import io.systole.control.guest.vm.StorageResources;
@@ -57,6 +58,10 @@ final class ConfiguredVms {
     Guest vm(String resource) throws IOException {
         return find(resource)
                 .orElseThrow(() -> new IOException(resource + " is not a VM of this cluster"));
+    }
+
+    Optional<CheckSettings> check(String vm) {
+        return CheckSettings.of(document, vm);
     }
 
     static String file(Guest vm) {

@@ -79,6 +79,7 @@ public final class HelperService implements RootHelper {
     private final HookDemand hookDemand;
     private final GuestInspector inspector;
     private final CopyRequests copies;
+    private final ServiceRequests services;
 
     /// The classes of the [AboutFiles] requests that are in progress.
     private final Set<Class<?>> runningFileRequests = ConcurrentHashMap.newKeySet();
@@ -109,6 +110,7 @@ public final class HelperService implements RootHelper {
         this.hook = new LibvirtHook(programs, root, installation.resolve("libvirt-hook"));
         this.hookDemand = new HookDemand(hook, definitions, root);
         this.inspector = new GuestInspector(drivers, definitions, new StateSaver(keeper, guests));
+        this.services = new ServiceRequests(programs, root, mounts);
         this.copies =
                 new CopyRequests(definitions, drivers, guests, hookDemand, hosts, root, mounts);
     }
@@ -163,6 +165,22 @@ public final class HelperService implements RootHelper {
             case Fetch it -> copies.fetch(it, cluster);
             case Images it -> copies.compareImages(it, cluster);
             case Follow it -> copies.follow(it, cluster);
+            case HelperRequest.AgentCheck it ->
+                    List.of(services.checkByAgent(vm(it.vm(), cluster), cluster).format());
+            case HelperRequest.Examine it ->
+                    List.of(services.examine(vm(it.vm(), cluster)).format());
+            case HelperRequest.EndGuest it ->
+                    List.of(
+                            Boolean.toString(
+                                    drivers.endStoppingGuest(
+                                            vm(it.vm(), cluster), it.diskRequests())));
+            case HelperRequest.WatchReboots it -> {
+                // Without a definition the driver is a guess, and `virsh` could start libvirt on a
+                // host of `xl`.
+                for (LocalVm vm : cluster.find(it.vms()).stream().map(drivers::find).toList())
+                    if (vm.definition().isPresent()) vm.driver().watchReboots();
+                yield List.of();
+            }
             case Domains _ ->
                     drivers.list(cluster.all()).stream().map(ListedDomain::format).toList();
             case HelperRequest.Capabilities it ->

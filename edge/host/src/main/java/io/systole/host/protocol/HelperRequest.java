@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -173,6 +174,38 @@ public sealed interface HelperRequest {
         }
     }
 
+    /// Makes one attempt of the VM's check by its guest agent. The answer is a `CheckResult`.
+    record AgentCheck(String token, String vm) implements WithToken {
+        @Override
+        public String format() {
+            return "agent " + token + " " + vm;
+        }
+    }
+
+    /// Looks for what would explain a failing check. The answer is a `GuestCondition`.
+    record Examine(String vm) implements HelperRequest {
+        @Override
+        public String format() {
+            return "examine " + vm;
+        }
+    }
+
+    /// Makes the hypervisors of these VMs report reboots.
+    record WatchReboots(String token, List<String> vms) implements WithToken {
+        @Override
+        public String format() {
+            return line("reboots " + token, vms.stream());
+        }
+    }
+
+    /// Powers a guest off if its agent is stopping it, and it has made no further requests to its disks. The answer is whether that was done.
+    record EndGuest(String vm, OptionalLong diskRequests) implements HelperRequest {
+        @Override
+        public String format() {
+            return line("end " + vm, diskRequests.stream().mapToObj(Long::toString));
+        }
+    }
+
     /// Powers this host off, if the CIB shows that `systole shutdown --poweroff` is in force.
     record PowerOff() implements HelperRequest {
         @Override
@@ -214,6 +247,13 @@ public sealed interface HelperRequest {
                 case "pause" ->
                         new AllowPause(
                                 words.remove(), Duration.ofMillis(number(String.join(" ", words))));
+                case "agent" -> new AgentCheck(words.remove(), words.remove());
+                case "examine" -> new Examine(words.remove());
+                case "reboots" -> new WatchReboots(words.remove(), List.copyOf(words));
+                case "end" ->
+                        new EndGuest(
+                                words.remove(),
+                                words.stream().mapToLong(Long::parseLong).findFirst());
                 case "poweroff" -> new PowerOff();
                 case "abort" -> new Abort(words.remove());
                 case "destroy" -> new RemoveLeftover(number(words.remove()), words.remove());
@@ -221,7 +261,7 @@ public sealed interface HelperRequest {
                         throw new IOException(
                                 "'%s' is not a request of the root helper".formatted(verb));
             };
-        } catch (NoSuchElementException incomplete) {
+        } catch (NoSuchElementException | NumberFormatException incomplete) {
             throw new IOException("the request '%s' is incomplete".formatted(verb), incomplete);
         }
     }

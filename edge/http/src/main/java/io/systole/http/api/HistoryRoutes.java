@@ -7,6 +7,7 @@ import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.FollowedDisks;
 import io.systole.control.cluster.secret.Disclosure;
+import io.systole.control.past.history.Availability;
 import io.systole.control.past.history.ClusterHistory;
 import io.systole.control.past.history.ClusterHistory.Gap;
 import io.systole.control.past.history.ExplainedDecision;
@@ -14,6 +15,7 @@ import io.systole.control.past.history.FalseAlarm;
 import io.systole.control.past.history.PastCibs;
 import io.systole.control.past.history.PastDecision;
 import io.systole.control.past.history.PastDrain;
+import io.systole.control.past.history.ServiceOutage;
 import io.systole.control.past.trace.Downtime;
 import io.systole.control.past.trace.HostEvent;
 import io.systole.http.api.ApiResponse.Data;
@@ -55,7 +57,8 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
             List<Move> moves,
             List<Gap> gaps,
             List<Downtime> downtimes,
-            List<PastDrain> drains) {}
+            List<PastDrain> drains,
+            List<ServiceOutage> serviceOutages) {}
 
     /// The response of `/v1/decisions`.
     ///
@@ -71,7 +74,11 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
             List<FollowedDisks> followedDisks,
             List<Gap> gaps,
             List<Downtime> downtimes,
-            List<PastDrain> drains) {}
+            List<PastDrain> drains,
+            List<ServiceOutage> serviceOutages) {}
+
+    /// The response of `/v1/availability`.
+    public record Availabilities(List<Availability> vms) {}
 
     /// A decision with the reasons for its moves.
     ///
@@ -97,6 +104,12 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
         return List.of(
                 Route.get("/v1/moves", Moves.class, "What moved where", this::moves)
                         .with("from", "until"),
+                Route.get(
+                                "/v1/availability",
+                                Availabilities.class,
+                                "For how long each VM or its service was down",
+                                this::availability)
+                        .with("from"),
                 Route.get(
                                 "/v1/decisions",
                                 Decisions.class,
@@ -137,7 +150,8 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
                                     .toList(),
                             history.gaps(),
                             history.timeline().downtimes(),
-                            history.timeline().drains());
+                            history.timeline().drains(),
+                            history.timeline().serviceOutages());
                 });
     }
 
@@ -149,6 +163,22 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
             for (String resource : ActiveOnHost.on(document, host))
                 if (single.contains(resource)) hostsByResource.putIfAbsent(resource, host);
         return hostsByResource;
+    }
+
+    private Data<Availabilities> availability(ApiRequest call) throws InterruptedException {
+        Instant until = feed.present().now();
+        Instant from = time(call, "from").orElseGet(() -> until.minus(Duration.ofDays(7)));
+        if (from.isAfter(until)) throw Refusal.malformed("'from' is in the future.");
+        return questions.cached(
+                feed.latest().document(),
+                "availability %s %s".formatted(from, until),
+                () -> {
+                    try {
+                        return new Availabilities(Availability.of(past, from, until));
+                    } catch (IOException broken) {
+                        throw unreadable(broken);
+                    }
+                });
     }
 
     // ---- Decisions.
@@ -180,7 +210,8 @@ record HistoryRoutes(ClusterFeed feed, PastCibs past, QueryExecutor questions) {
                 history.followedDisks(),
                 history.gaps(),
                 history.timeline().downtimes(),
-                history.timeline().drains());
+                history.timeline().drains(),
+                history.timeline().serviceOutages());
     }
 
     private Data<Explained> decision(ApiRequest call) throws InterruptedException {

@@ -4,6 +4,7 @@ import io.systole.control.assessment.risk.ClusterStatus;
 import io.systole.control.assessment.risk.Protection.Level;
 import io.systole.control.assessment.status.HostStatus;
 import io.systole.control.assessment.status.PlacedResource;
+import io.systole.control.assessment.status.ServiceStatus;
 import io.systole.control.cluster.load.HostLoad;
 import io.systole.control.past.trace.Downtime;
 import io.systole.http.feed.ClusterFeed;
@@ -28,6 +29,7 @@ final class Metrics {
         metrics.describe("build_info", "The version of this daemon");
         metrics.sample("build_info", "version", version, 1);
         metrics.addVms(status);
+        metrics.addServices(status);
         metrics.addCounts(feed.counts());
         metrics.add(
                 "protected",
@@ -98,6 +100,34 @@ final class Metrics {
                     "host",
                     host.name().value(),
                     vms.stream().filter(it -> it.host().equals(Optional.of(host.name()))).count());
+    }
+
+    private void addServices(ClusterStatus status) {
+        List<ServiceStatus> regular =
+                status.services().stream().filter(ServiceStatus::regular).toList();
+        add(
+                "services",
+                "Services with a regular check by state",
+                ServiceStatus.State.values(),
+                regular.stream().map(ServiceStatus::state).toList());
+        describe(
+                "service_up",
+                "1 if the regular check of a VM passes; missing while that is not known");
+        for (ServiceStatus it : regular)
+            if (it.state() != ServiceStatus.State.NOT_CHECKED
+                    && it.state() != ServiceStatus.State.PAUSED)
+                sample("service_up", "vm", it.vm(), number(it.state() == ServiceStatus.State.UP));
+        describe(
+                "service_failing_since_seconds",
+                "The time at which the check of a VM began to fail");
+        for (ServiceStatus it : status.services())
+            it.since()
+                    .ifPresent(at ->
+                            sample(
+                                    "service_failing_since_seconds",
+                                    "vm",
+                                    it.vm(),
+                                    at.getEpochSecond()));
     }
 
     private void addCounts(EventCounts counts) {

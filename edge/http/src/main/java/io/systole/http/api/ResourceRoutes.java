@@ -27,6 +27,7 @@ import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /// The API routes that act on a single resource: move, start, stop, clean up, pin and so on.
@@ -37,6 +38,7 @@ record ResourceRoutes(
     private static final String RESOURCE = "/v1/resources/";
     private static final String PIN_PATH = "/v1/wishes/{vm}";
     private static final String ACCEPT = "acceptOutages";
+    private static final String HARD = "hard";
 
     public enum Manner {
         LIVE,
@@ -57,10 +59,16 @@ record ResourceRoutes(
                         .with(Route.FORCE),
                 action("start", "Start a resource that was stopped", StartResource::new)
                         .with(Route.FORCE),
-                action("stop", "Stop a resource until it is started", StopResource::new)
-                        .with(Route.FORCE),
-                action("restart", "Stop a resource, and start it", RestartResource::new)
-                        .with(Route.FORCE),
+                actionWithQuery(
+                                "stop",
+                                "Stop a resource until it is started",
+                                (id, call) -> new StopResource(id, call.isSet(HARD)))
+                        .with(Route.FORCE, HARD),
+                actionWithQuery(
+                                "restart",
+                                "Stop a resource, and start it",
+                                (id, call) -> new RestartResource(id, call.isSet(HARD)))
+                        .with(Route.FORCE, HARD),
                 action("cancel", "Abort the live migration of a VM", CancelMigration::new),
                 action(
                         "unmanage",
@@ -131,13 +139,19 @@ record ResourceRoutes(
     /// Creates the route `POST /v1/resources/{id}/WORD`. Outages are accepted unless `acceptOutages=false`, because the
     /// caller of such an action knows that it interrupts something.
     private Route action(String word, String summary, Function<String, Request> request) {
+        return actionWithQuery(word, summary, (id, _) -> request.apply(id));
+    }
+
+    private Route actionWithQuery(
+            String word, String summary, BiFunction<String, ApiRequest, Request> request) {
         return Route.change(
                         Verb.POST,
                         RESOURCE + "{id}/" + word,
                         summary,
                         call -> {
                             String id = validatedResource(call);
-                            changes.submit(call, request.apply(id), acceptedUnlessRefused(call));
+                            changes.submit(
+                                    call, request.apply(id, call), acceptedUnlessRefused(call));
                             return new Accepted(RESOURCE + id);
                         })
                 .with(ACCEPT);

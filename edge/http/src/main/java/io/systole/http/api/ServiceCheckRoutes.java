@@ -1,7 +1,8 @@
 package io.systole.http.api;
 
 import io.systole.control.assessment.status.PlacedResource;
-import io.systole.control.cluster.workflow.ServiceCheck;
+import io.systole.control.cluster.workflow.CheckOptions;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.request.change.CheckService;
 import io.systole.http.api.ApiResponse.Accepted;
 import io.systole.http.api.RequestSubmitter.Outages;
@@ -23,7 +24,24 @@ record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
     ///
     /// @param spec what to test, as `systole check` takes it
     /// @param timeout seconds for which dependants wait for the service
-    public record NewCheck(String spec, Optional<Long> timeout) {}
+    /// @param every like the other times in seconds, and as the option of `systole check`
+    public record NewCheck(
+            String spec,
+            Optional<Long> timeout,
+            Optional<Long> every,
+            Optional<Boolean> restart,
+            Optional<Long> restartAfter,
+            Optional<Long> pause) {
+        CheckOptions options() {
+            return new CheckOptions(
+                    Optional.of(spec),
+                    timeout.map(Duration::ofSeconds),
+                    every.map(Duration::ofSeconds),
+                    restart,
+                    restartAfter.map(Duration::ofSeconds),
+                    pause.map(Duration::ofSeconds));
+        }
+    }
 
     List<Route> routes() {
         return List.of(
@@ -32,24 +50,19 @@ record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
                                 PATH,
                                 NewCheck.class,
                                 "Say when the service in a VM is up",
-                                (call, it) ->
-                                        submitCheck(call, Optional.of(it.spec()), it.timeout()))
+                                (call, it) -> submitCheck(call, it.options()))
                         .with(ACCEPT),
                 Route.change(
                                 Verb.DELETE,
                                 PATH,
                                 "Remove that check",
-                                call ->
-                                        submitCheck(
-                                                call,
-                                                /* spec= */ Optional.empty(),
-                                                /* timeout= */ Optional.empty()))
+                                call -> submitCheck(call, CheckOptions.NONE))
                         .with(ACCEPT));
     }
 
-    private ApiResponse submitCheck(ApiRequest call, Optional<String> spec, Optional<Long> timeout)
+    private ApiResponse submitCheck(ApiRequest call, CheckOptions given)
             throws InterruptedException {
-        CheckService request = request(404, feed.latest(), call.pathParameter("vm"), spec, timeout);
+        CheckService request = request(404, feed.latest(), call.pathParameter("vm"), given);
         changes.submit(call, request, Outages.accepted(call.isSet(ACCEPT)));
         return new Accepted("/v1/resources/" + request.resource());
     }
@@ -57,26 +70,17 @@ record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
     /// Validates the arguments, and creates the request.
     ///
     /// @param status the HTTP status for an unknown VM
-    /// @param spec the check, or empty to remove it
-    /// @param seconds the timeout; if empty, an existing check keeps its timeout
-    static CheckService request(
-            int status,
-            FeedSnapshot now,
-            String vm,
-            Optional<String> spec,
-            Optional<Long> seconds) {
+    /// @param given without a SPEC, the check is removed
+    static CheckService request(int status, FeedSnapshot now, String vm, CheckOptions given) {
         NameValidator.name(
                 status, "VM", vm, now.status().vms().stream().map(PlacedResource::id).toList());
-        Optional<String> mistake =
-                spec.flatMap(ServiceCheck::validationError)
-                        .or(() ->
-                                seconds.map(Duration::ofSeconds)
-                                        .flatMap(ServiceCheck::validationError));
+        Optional<String> mistake = given.error();
         if (mistake.isPresent()) throw Refusal.of(422, "No such check", mistake.get());
-        Duration timeout =
-                seconds.map(Duration::ofSeconds)
-                        .or(() -> ServiceCheck.of(now.document(), vm).map(ServiceCheck::timeout))
-                        .orElse(ServiceCheck.DEFAULT_TIMEOUT);
-        return new CheckService(vm, spec.map(it -> new ServiceCheck(it, timeout)));
+        return new CheckService(
+                vm,
+                given.spec()
+                        .flatMap(_ ->
+                                given.appliedTo(
+                                        CheckSettings.of(now.document(), vm), now.status().at())));
     }
 }

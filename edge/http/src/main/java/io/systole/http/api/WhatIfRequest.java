@@ -3,6 +3,7 @@ package io.systole.http.api;
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.NameLookup;
 import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.workflow.CheckOptions;
 import io.systole.control.request.change.AvoidResource;
 import io.systole.control.request.change.CancelMigration;
 import io.systole.control.request.change.CancelShutdown;
@@ -137,9 +138,7 @@ public record WhatIfRequest(
         requests.addAll(
                 changes(document, unmanage, it -> new ManageResource(it, /* isManaged= */ false)));
         for (CheckChange it : check)
-            requests.add(
-                    ServiceCheckRoutes.request(
-                            422, now, it.vm(), it.spec(), /* seconds= */ Optional.empty()));
+            requests.add(ServiceCheckRoutes.request(422, now, it.vm(), CheckOptions.of(it.spec())));
         shutdown.ifPresent(it -> requests.add(it.request()));
         if (cancelShutdown) requests.add(new CancelShutdown());
         return new WhatIf(

@@ -6,6 +6,7 @@ import io.systole.control.cluster.edit.FollowedDisks;
 import io.systole.control.cluster.report.PastFencing;
 import io.systole.control.cluster.report.Reported;
 import io.systole.control.cluster.secret.Disclosure;
+import io.systole.control.past.history.Availability;
 import io.systole.control.past.history.ClusterHistory.Gap;
 import io.systole.control.past.history.ExplainedDecision;
 import io.systole.control.past.history.ExplainedDecision.ExplainedChange;
@@ -15,6 +16,7 @@ import io.systole.control.past.history.PastDecisions;
 import io.systole.control.past.history.PastResourceChange;
 import io.systole.control.past.history.PastResourceChange.Manner;
 import io.systole.control.past.history.PastResourceChange.Result;
+import io.systole.control.past.history.ServiceOutage;
 import io.systole.control.past.trace.HostEvent;
 import io.systole.http.client.RemoteException.Reason;
 import io.systole.model.NodeName;
@@ -23,6 +25,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,6 +66,8 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
         Set<FalseAlarm> alarms = new LinkedHashSet<>();
         Set<FailedCheck> checks = new LinkedHashSet<>();
         Set<FollowedDisks> disks = new LinkedHashSet<>();
+        var outages = new ArrayList<ServiceOutage>();
+        boolean isNewest = true;
         Set<Gap> gaps = new LinkedHashSet<>();
         Instant before = now().plusSeconds(1);
         while (true) {
@@ -70,6 +75,13 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
                     server.get(
                             "/v1/decisions?limit=%d&before=%s".formatted(PAGE, before), Page.class);
             gaps.addAll(page.gaps());
+            // An older page does not know the end of what lasted beyond it.
+            for (ServiceOutage it : page.serviceOutages())
+                outages.add(
+                        isNewest || it.until().isPresent()
+                                ? it
+                                : new ServiceOutage(it.resource(), it.from(), Optional.of(before)));
+            isNewest = false;
             hosts.addAll(page.hosts());
             alarms.addAll(page.alarms());
             checks.addAll(page.failedChecks());
@@ -109,7 +121,15 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
                         .filter(it -> !it.at().isBefore(from))
                         .sorted(Comparator.comparing(FollowedDisks::at))
                         .toList(),
-                gaps.stream().filter(gap -> gap.until().isAfter(from)).toList());
+                gaps.stream().filter(gap -> gap.until().isAfter(from)).toList(),
+                ServiceOutage.merged(outages.stream()).stream()
+                        .filter(it -> it.until().filter(from::isAfter).isEmpty())
+                        .toList());
+    }
+
+    @Override
+    public List<Availability> availability(Instant from) {
+        return server.get("/v1/availability?from=" + from, Availabilities.class).vms();
     }
 
     private static ExplainedDecision withWantedMovements(
@@ -143,7 +163,10 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
             List<FalseAlarm> alarms,
             List<FailedCheck> failedChecks,
             List<FollowedDisks> followedDisks,
-            List<Gap> gaps) {}
+            List<Gap> gaps,
+            List<ServiceOutage> serviceOutages) {}
+
+    private record Availabilities(List<Availability> vms) {}
 
     private record Listed(String number, Instant at, List<Move> moves) {}
 

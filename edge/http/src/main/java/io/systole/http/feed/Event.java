@@ -5,6 +5,7 @@ import io.systole.control.assessment.risk.Protection;
 import io.systole.control.assessment.status.HostStatus;
 import io.systole.control.assessment.status.HostStatus.DrainStatus;
 import io.systole.control.assessment.status.PlacedResource;
+import io.systole.control.assessment.status.ServiceStatus;
 import io.systole.control.cluster.load.HostLoad;
 import io.systole.control.cluster.report.PastFencing;
 import io.systole.control.cluster.report.TaskFailure;
@@ -49,6 +50,7 @@ public sealed interface Event {
             Policy policy,
             Protection protection,
             List<HostLoad> loads,
+            List<ServiceStatus> services,
             List<TaskFailure> failures)
             implements Event {
         static State of(ClusterStatus status) {
@@ -62,6 +64,7 @@ public sealed interface Event {
                     status.policy(),
                     status.protection(),
                     status.loads(),
+                    status.services(),
                     status.failures());
         }
     }

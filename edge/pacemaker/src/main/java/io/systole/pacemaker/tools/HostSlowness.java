@@ -85,6 +85,10 @@ public record HostSlowness(int factor) {
     /// Returns the next step for a problem: the usual one, unless its text names the overload. The text may come from another
     /// process, such as the root helper.
     public static String advice(String problem, String usual) {
-        return problem.contains(CAUSE) ? ADVICE : usual;
+        return isNamedIn(problem) ? ADVICE : usual;
+    }
+
+    public static boolean isNamedIn(String problem) {
+        return problem.contains(CAUSE);
     }
 }

@@ -11,9 +11,9 @@ import io.systole.control.cluster.edit.MigrationRule;
 import io.systole.control.cluster.edit.PlacementPin;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.cluster.workflow.FailedCheckNotes;
 import io.systole.control.cluster.workflow.ForcedMigrations;
-import io.systole.control.cluster.workflow.ServiceCheck;
 import io.systole.control.guest.migration.AbortPolicy;
 import io.systole.control.request.change.CancelShutdown;
 import io.systole.control.request.change.ShutDownCluster;
@@ -253,7 +253,7 @@ record EventPlayer(
     private void addCheck(String vm, String script) {
         checks.watch();
         if (script.equals("packaged")) {
-            var check = new ServiceCheck("tcp://db:3306", ServiceCheck.DEFAULT_TIMEOUT);
+            var check = new CheckSettings("tcp://db:3306", CheckSettings.DEFAULT_TIMEOUT);
             change(it -> check.in(new Snapshot(it, cluster.now(), _ -> Policy.CONTINUITY), vm));
             return;
         }
@@ -263,7 +263,7 @@ record EventPlayer(
                         it,
                         vm,
                         "monitor_scripts",
-                        script.equals("own") ? "/bin/own" : ServiceCheck.SCRIPT));
+                        script.equals("own") ? "/bin/own" : CheckSettings.SCRIPT));
     }
 
     void drain(NodeName host) {

@@ -5,6 +5,7 @@ import io.systole.cib.patch.CibVersion;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.assessment.status.HostStatus;
 import io.systole.control.assessment.status.PlacedResource;
+import io.systole.control.assessment.status.ServiceStatus;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.load.ClusterLoad;
 import io.systole.control.cluster.load.HostLoad;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 /// @param troubles the leftover domains of failed migrations
 /// @param strays  VMs that a hypervisor runs outside the cluster's control
 /// @param unhealthy the running VMs whose checks have not passed
+/// @param services the services of all VMs that have a check
 /// @param failures the tasks of Systole itself that are failing
 /// @param findings risks that a VM may not start again in its present state, the worst first
 public record ClusterStatus(
@@ -52,6 +54,7 @@ public record ClusterStatus(
         List<LeftoverDomain> troubles,
         List<StrayGuest> strays,
         List<FailedCheck> unhealthy,
+        List<ServiceStatus> services,
         List<HostLoad> loads,
         List<TaskFailure> failures,
         List<VmFinding> findings) {
@@ -101,6 +104,7 @@ public record ClusterStatus(
                 cluster.leftovers(),
                 cluster.observed().strays(),
                 cluster.observed().failedChecks(),
+                ServiceStatus.of(snapshot, cluster.resources()),
                 ClusterLoad.of(snapshot).loads(),
                 cluster.failures(),
                 VmFindings.of(view.snapshot()).stream()
@@ -157,6 +161,7 @@ public record ClusterStatus(
                 troubles,
                 strays,
                 unhealthy,
+                services,
                 loads,
                 failures,
                 findings);

@@ -2,9 +2,11 @@ package io.systole.control.assessment.risk;
 
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.assessment.status.NextStep;
+import io.systole.control.cluster.edit.DependencyGraph;
 import io.systole.control.cluster.report.Autostart;
 import io.systole.control.cluster.report.LeftoverDomain;
 import io.systole.control.cluster.report.VmFinding;
+import io.systole.control.cluster.workflow.FailedCheckNotes;
 import io.systole.control.guest.migration.VmFindings;
 import io.systole.model.GuestLimits;
 import io.systole.model.NameList;
@@ -14,6 +16,7 @@ import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.hostfact.StrayGuest;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -61,12 +64,21 @@ sealed interface GuestRisk extends Risk {
 
     record Unhealthy(FailedCheck check) implements GuestRisk {
         static Stream<Risk> find(AssessedCluster cluster) {
-            return cluster.observed().failedChecks().stream().map(Unhealthy::new);
+            List<FailedCheck> failed = cluster.observed().failedChecks();
+            if (failed.size() < 2) return failed.stream().map(Unhealthy::new);
+            // An application fails with its database, so the database comes first.
+            var graph = new DependencyGraph(cluster.snapshot().cib());
+            return failed.stream()
+                    .sorted(
+                            Comparator.comparingLong(
+                                    it -> graph.startsAfter(it.resource()).count()))
+                    .map(Unhealthy::new);
         }
 
         @Override
         public Description describe(AssessedCluster cluster) {
-            return new Description(check.describe(), check.advice());
+            return new Description(
+                    check.describe(), FailedCheckNotes.advice(cluster.snapshot(), check));
         }
 
         @Override
@@ -80,7 +92,8 @@ sealed interface GuestRisk extends Risk {
                     others.isEmpty()
                             ? ""
                             : "; " + Description.subject(others, "is", "are") + " unhealthy, too";
-            return new Description(check.describe() + more, check.advice());
+            return new Description(
+                    check.describe() + more, FailedCheckNotes.advice(cluster.snapshot(), check));
         }
 
         @Override

@@ -1,8 +1,9 @@
 package io.systole.control.assessment.risk;
 
 import io.systole.control.assessment.status.NextStep;
-import io.systole.control.cluster.workflow.ServiceCheck;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.model.AnnotatedStepNumber.Note.MonitorRetry;
+import io.systole.model.Commands;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.UnconfirmedFailureState.Open;
@@ -10,7 +11,9 @@ import io.systole.scheduler.observe.UnconfirmedFailureState.Refuted;
 import io.systole.scheduler.service.ServiceHealth;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -123,7 +126,7 @@ sealed interface MonitorRisk extends Risk {
         static Stream<Risk> find(AssessedCluster cluster) {
             return checkedVms(cluster).stream()
                     .flatMap(vm ->
-                            ServiceCheck.of(cluster.document(), vm)
+                            CheckSettings.of(cluster.document(), vm)
                                     .flatMap(it -> it.obstacle(cluster.snapshot(), vm))
                                     .map(it -> new BrokenCheck(vm, it))
                                     .stream());
@@ -140,7 +143,7 @@ sealed interface MonitorRisk extends Risk {
             return checkedVms(cluster).isEmpty()
                     ? Stream.empty()
                     : Risk.ifAny(
-                            ServiceCheck.hostsWithoutReport(cluster.snapshot()),
+                            CheckSettings.hostsWithoutReport(cluster.snapshot()),
                             ScriptUnknown::new);
         }
 
@@ -150,7 +153,37 @@ sealed interface MonitorRisk extends Risk {
                     "the script that checks %s may be missing on %s, where systoled has not reported"
                             .formatted(NameList.and(checkedVms(cluster)), NameList.and(hosts)),
                     "Without %s the VM's monitor fails there. Install Systole's package."
-                            .formatted(ServiceCheck.SCRIPT));
+                            .formatted(CheckSettings.SCRIPT));
+        }
+    }
+
+    /// A check that would not notice a service that hangs or dies.
+    ///
+    /// @param better what to give to `systole check`
+    record WeakCheck(List<String> subjects, String better) implements MonitorRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            var weak = new LinkedHashMap<String, String>();
+            CheckSettings.all(cluster.document())
+                    .forEach((vm, it) ->
+                            it.check()
+                                    .betterSpec()
+                                    .map(Commands::quoted)
+                                    .or(() ->
+                                            Optional.of("--every 10s")
+                                                    .filter(_ -> it.interval().isEmpty()))
+                                    .ifPresent(words -> weak.put(vm, words)));
+            return Risk.ifAny(
+                    List.copyOf(weak.keySet()),
+                    vms -> new WeakCheck(vms, weak.firstEntry().getValue()));
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(
+                    "the check of %s would not notice a service that hangs"
+                            .formatted(NameList.and(subjects)),
+                    "That takes a regular check by the service's own protocol, as with `systole check %s %s`."
+                            .formatted(subjects.getFirst(), better));
         }
     }
 }

@@ -23,6 +23,7 @@ sealed interface Risk
                 MigrationRisk,
                 MonitorRisk,
                 QuorumRisk,
+                RepeatedFailure,
                 ResourceRisk,
                 StorageRisk,
                 UnfinishedExchange,

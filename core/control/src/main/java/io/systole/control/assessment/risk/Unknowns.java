@@ -1,6 +1,7 @@
 package io.systole.control.assessment.risk;
 
 import io.systole.control.assessment.status.PlacedResource;
+import io.systole.control.assessment.status.ServiceStatus;
 import io.systole.control.cluster.quorum.Votes;
 import io.systole.control.cluster.report.MissedPrecheck;
 import io.systole.control.cluster.report.TaskFailure;
@@ -62,6 +63,15 @@ final class Unknowns {
                     "whether the data of "
                             + it.resource()
                             + " on %s is current, because remove_master_score_if_peer_primary hides that");
+        ifAny.accept(
+                ServiceStatus.of(snapshot, cluster.resources()).stream()
+                        .filter(it ->
+                                it.state() == ServiceStatus.State.PAUSED
+                                        || (it.regular()
+                                                && it.state() == ServiceStatus.State.NOT_CHECKED))
+                        .map(ServiceStatus::vm)
+                        .toList(),
+                "whether the service of %s answers, because no check shows that now");
         List<String> unseen = cluster.services(it -> it.state() == PlacedResource.State.UNKNOWN);
         ifAny.accept(unseen, unseen.size() == 1 ? "whether %s runs" : "whether %s run");
         return List.copyOf(unknown);

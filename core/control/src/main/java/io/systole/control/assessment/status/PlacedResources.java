@@ -21,7 +21,7 @@ import io.systole.control.cluster.report.MigrationProgress;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.HostState;
 import io.systole.control.cluster.view.Snapshot;
-import io.systole.control.cluster.workflow.ServiceCheck;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.model.NameList;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
@@ -178,7 +178,7 @@ final class PlacedResources {
         // Adding a service check changes a parameter, too, but needs no restart.
         boolean isChanged =
                 status.keptAfterChange()
-                        && host.filter(it -> ServiceCheck.isOnlyChange(view.snapshot(), id, it))
+                        && host.filter(it -> CheckSettings.isOnlyChange(view.snapshot(), id, it))
                                 .isEmpty();
         Optional<String> note =
                 failedCheck

@@ -175,6 +175,11 @@ public final class DependencyGraph {
         return search(resource, Effect.WAITS).keySet().stream();
     }
 
+    /// Returns the primitives after which the resource starts, even if it can do without them.
+    public Stream<String> startsAfter(String resource) {
+        return search(resource, Effect.STARTS_AFTER).keySet().stream();
+    }
+
     /// Returns the primitives reachable by links with this effect, the nearest first, each with the last link of its path.
     private Map<String, Link> search(String resource, Effect effect) {
         var reachedBy = new LinkedHashMap<String, Link>();

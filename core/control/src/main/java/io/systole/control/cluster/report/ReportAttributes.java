@@ -17,7 +17,7 @@ public record ReportAttributes(Map<String, Map<String, String>> values, Optional
     /// The types of report that each snapshot contains. Implementations of `Cluster` and the API pass them on without
     /// knowing their formats, and every user of the API can read them.
     public static final List<ReportType<?>> TYPES =
-            List.of(LoadReport.TYPE, HostSignals.DAEMON, HostSignals.SCHEDULER);
+            List.of(LoadReport.TYPE, HostSignals.DAEMON, HostSignals.SCHEDULER, ServiceReport.TYPE);
 
     /// For a saved CIB, or a simulated cluster without daemons.
     public static final ReportAttributes NONE = new ReportAttributes(Map.of(), Optional.empty());
@@ -31,6 +31,15 @@ public record ReportAttributes(Map<String, Map<String, String>> values, Optional
         var texts = new TreeMap<String, String>();
         loads.forEach(it -> texts.put(it.host().value(), it.format()));
         return new ReportAttributes(Map.of(LoadReport.TYPE.attribute(), texts), Optional.empty());
+    }
+
+    /// Returns a copy with these reports.
+    public <T> ReportAttributes with(ReportType<T> type, Map<NodeName, T> reports) {
+        var texts = new TreeMap<String, String>();
+        reports.forEach((host, it) -> texts.put(host.value(), type.formatter().apply(it)));
+        var all = new TreeMap<>(values);
+        all.put(type.attribute(), texts);
+        return new ReportAttributes(all, error);
     }
 
     public <T> HostReport<T> read(ReportType<T> type, NodeName host, Instant now) {

@@ -39,6 +39,8 @@ public final class EarlierConfiguration {
                     "systole-edited",
                     "definition-edited",
                     "disks-followed",
+                    HardStop.ATTRIBUTE,
+                    AutomaticRestarts.ATTRIBUTE,
                     IncompatibleHosts.ATTRIBUTE,
                     IncompatibleHosts.UNUSED_FEATURES);
 

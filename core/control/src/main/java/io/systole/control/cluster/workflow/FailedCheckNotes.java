@@ -5,6 +5,7 @@ import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.report.ServiceReport;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.scheduler.migrationhistory.ArrivalMonitor;
@@ -12,6 +13,7 @@ import io.systole.scheduler.service.ServiceHealth;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Reads and writes the meta-attributes that mark VMs whose service check has failed. The script `check-guest` writes most of
 /// these notes; this class adds the failures that only an operation history shows, and removes outdated notes.
@@ -45,6 +47,33 @@ public final class FailedCheckNotes {
         for (String part : ResourceSettings.primitives(document, resource))
             changed = ResourceSettings.without(changed, part, FailedCheck.ATTRIBUTE);
         return changed;
+    }
+
+    /// Like [#without], for a clean-up. The note of a regular check stays, because it ends only when the check passes.
+    public static Element dismissed(Element document, String resource) {
+        Element changed = document;
+        for (String part : ResourceSettings.primitives(document, resource))
+            if (!CheckSettings.isRegular(document, part)) changed = without(changed, part);
+        return changed;
+    }
+
+    /// Returns the next step for the operator, as sentences.
+    public static String advice(Snapshot cluster, FailedCheck failure) {
+        String vm = failure.resource();
+        Optional<CheckSettings> check =
+                CheckSettings.of(cluster.document(), vm).filter(it -> it.isRegular());
+        if (check.isEmpty()) return failure.advice();
+        if (!failure.hasRun()) return "Repair the check. To try it: systole check " + vm;
+        if (failure.occasion() == FailedCheck.Occasion.OUTSIDE)
+            return "Check the guests' network on %s, and on each host that can't reach it: the fault may be on either side."
+                    .formatted(failure.host());
+        Optional<String> kept =
+                ServiceReport.byHost(cluster.hostReports(ServiceReport.TYPE)).values().stream()
+                        .flatMap(it -> Stream.ofNullable(it.kept().get(vm)))
+                        .findFirst();
+        return kept.map("It is not restarted, because %s. "::formatted).orElse("")
+                + "Repair the service in the guest, or restart it: systole restart "
+                + vm;
     }
 
     /// Whether any note exists, or a history has a failed check after a migration. Only then can [#due] find a change. This

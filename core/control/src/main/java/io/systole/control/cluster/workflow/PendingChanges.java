@@ -24,6 +24,7 @@ public final class PendingChanges {
         return !TemporaryRule.resources(document).isEmpty()
                 || !Restart.resources(document).isEmpty()
                 || RestartInPlace.exists(document)
+                || !HardStop.marked(document).isEmpty()
                 || MaintenanceRun.isOpen(document)
                 || ClusterShutdown.isNoted(document)
                 || EditedDefinitions.withoutObsoleteNote(document).isPresent()
@@ -45,6 +46,7 @@ public final class PendingChanges {
     /// `ClusterView.allowsChange` is false while a change would end a transition that should finish.
     private static Optional<Element> next(ClusterView view) {
         return FailedCheckNotes.due(view.snapshot())
+                .or(() -> HardStop.due(view))
                 .or(() -> Restart.due(view))
                 .or(() -> RestartInPlace.due(view))
                 .or(() ->

@@ -18,7 +18,8 @@ public record ExplainedHistory(
         List<FalseAlarm> alarms,
         List<FailedCheck> failedChecks,
         List<FollowedDisks> followedDisks,
-        List<Gap> gaps) {
+        List<Gap> gaps,
+        List<ServiceOutage> serviceOutages) {
     public ExplainedHistory {
         decisions = List.copyOf(decisions);
         hosts = List.copyOf(hosts);
@@ -26,5 +27,6 @@ public record ExplainedHistory(
         failedChecks = List.copyOf(failedChecks);
         followedDisks = List.copyOf(followedDisks);
         gaps = List.copyOf(gaps);
+        serviceOutages = List.copyOf(serviceOutages);
     }
 }

@@ -50,6 +50,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     private final List<Downtime> downtimes = new ArrayList<>();
 
     private final PastDrainTracker drains = new PastDrainTracker();
+    private final ServiceOutageTracker services = new ServiceOutageTracker();
 
     /// Finds what is new in each CIB, and remembers the earlier ones for that. Null until the first CIB.
     private @Nullable ClusterChanges changeFinder;
@@ -67,6 +68,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
         reports.putAll(MigrationReport.all(document));
         if (before == null || changeFinder == null) {
             decidedLast = document;
+            services.follow(document, entry.at(), /* downtimes= */ List.of());
             changeFinder = new ClusterChanges(document, entry.at());
             drains.follow(document, entry.at(), changeFinder.traces());
             return;
@@ -82,6 +84,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
                 FollowedDisks.between(before.update().document(), document, entry.at()));
         news.hosts().forEach(this::addHostEvent);
         downtimes.addAll(news.downtimes());
+        services.follow(document, entry.at(), news.downtimes());
         for (PastOperation operation : news.operations())
             addOperation(operation, downtimeBefore(operation, news, changeFinder), before, entry);
         drains.follow(document, entry.at(), changeFinder.traces());
@@ -118,7 +121,8 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
                         .filter(it -> uncloned.contains(it.resource()))
                         .sorted(Comparator.comparing(Downtime::from))
                         .toList(),
-                drains.all());
+                drains.all(),
+                services.all(changeFinder.traces().openDowntimes()));
     }
 
     private void addHostEvent(HostEvent event) {

@@ -28,6 +28,9 @@ public interface PastDecisions {
     /// Returns the history since `from`, with only the movements that match.
     ExplainedHistory since(Instant from, Predicate<PastResourceChange> filter);
 
+    /// Returns the availability of each VM since `from`.
+    List<Availability> availability(Instant from);
+
     /// Returns the decisions with this number, which is the version of the CIB in which they first showed.
     List<ExplainedDecision> find(String number);
 
@@ -62,7 +65,15 @@ public interface PastDecisions {
                         .filter(it -> names.isEmpty() || names.contains(it.resource()))
                         .toList();
         return new ExplainedHistory(
-                history.decisions(), hosts, alarms, checks, disks, history.gaps());
+                history.decisions(),
+                hosts,
+                alarms,
+                checks,
+                disks,
+                history.gaps(),
+                history.serviceOutages().stream()
+                        .filter(it -> names.isEmpty() || names.contains(it.resource()))
+                        .toList());
     }
 
     /// Returns the host events that have this number or have led to these decisions. Each comes with the other events of the same

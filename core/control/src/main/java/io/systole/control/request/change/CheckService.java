@@ -3,9 +3,12 @@ package io.systole.control.request.change;
 import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.report.HostReport;
+import io.systole.control.cluster.report.ServiceReport;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
-import io.systole.control.cluster.workflow.ServiceCheck;
+import io.systole.control.cluster.workflow.AutomaticRestarts;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -14,10 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The request of `systole check`, which sets or removes the [ServiceCheck] of a VM.
+/// The request of `systole check`, which sets or removes the [CheckSettings] of a VM.
 ///
 /// @param check the new check; empty to remove the present one
-public record CheckService(String resource, Optional<ServiceCheck> check)
+public record CheckService(String resource, Optional<CheckSettings> check)
         implements ResourceRequest {
 
     /// Makes the change without a given snapshot. It needs one only to read the VM's effective settings, not for a plan.
@@ -30,14 +33,14 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
     public Element in(Snapshot cluster) {
         Element changed =
                 check.map(it -> it.in(cluster, resource))
-                        .orElseGet(() -> ServiceCheck.removed(cluster, resource));
+                        .orElseGet(() -> CheckSettings.removed(cluster, resource));
         // The `--reason` of an earlier request does not apply to this change.
         return ResourceSettings.withoutReason(changed, resource);
     }
 
     @Override
     public Optional<String> objection(Element document) {
-        return check.isEmpty() && ServiceCheck.of(document, resource).isEmpty()
+        return check.isEmpty() && CheckSettings.of(document, resource).isEmpty()
                 ? Optional.of(resource + " has no check.")
                 : Optional.empty();
     }
@@ -45,13 +48,27 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
     @Override
     public Optional<RequestRefusal> refusal(ChangePlan plan) {
         return check.flatMap(it ->
-                        it.obstacle(plan.after(), resource).or(() -> withoutScript(plan.before())))
+                        it.obstacle(plan.after(), resource)
+                                .or(() -> withoutScript(plan.before()))
+                                .or(() -> withoutRestart(it, plan.before())))
                 .flatMap(RequestRefusal::of);
+    }
+
+    private static Optional<String> withoutRestart(CheckSettings wanted, Snapshot cluster) {
+        if (wanted.restartAfter().isEmpty()) return Optional.empty();
+        if (cluster.policy() != Policy.CONTINUITY)
+            return Optional.of(
+                    "A restart needs the policy continuity. Switch to that, or add --no-restart.");
+        return wanted.isRegular()
+                ? Optional.empty()
+                : Optional.of(
+                        "A restart needs a regular check. Give %s, or --no-restart."
+                                .formatted(wanted.check().betterSpec().orElse("--every 10s")));
     }
 
     /// Returns a refusal if a host may lack the script `check-guest`. Each monitor of the VM would fail on such a host.
     private static Optional<String> withoutScript(Snapshot cluster) {
-        List<NodeName> silent = ServiceCheck.hostsWithoutReport(cluster);
+        List<NodeName> silent = CheckSettings.hostsWithoutReport(cluster);
         return silent.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -69,6 +86,7 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
                 "After a start of %s its dependants wait until the check %s passes, for at most %d s. It is repeated after each migration."
                         .formatted(
                                 resource, check.get().spec(), check.get().timeout().toSeconds()));
+        notes.addAll(regularNotes(check.get(), plan.before()));
         List<NodeName> remote = RemoteNodes.in(plan.changed());
         if (!remote.isEmpty())
             notes.add(
@@ -80,6 +98,44 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
             notes.add(
                     "%s gets on-change=keep, so that the new parameter monitor_scripts needs no restart under the policy continuity."
                             .formatted(resource));
+        return notes;
+    }
+
+    private List<String> regularNotes(CheckSettings wanted, Snapshot cluster) {
+        var notes = new ArrayList<String>();
+        wanted.check()
+                .betterSpec()
+                .ifPresent(it ->
+                        notes.add(
+                                "A frozen database still accepts connections. To ask the server itself: systole check %s %s"
+                                        .formatted(resource, it)));
+        wanted.pausedUntil()
+                .ifPresent(it -> notes.add("The check is paused until %s.".formatted(it)));
+        if (!wanted.isRegular()) return notes;
+        notes.add(
+                "It also runs every %d s%s."
+                        .formatted(
+                                wanted.interval().orElseThrow().toSeconds(),
+                                wanted.check().allowsWitness() ? ", from two hosts" : ""));
+        if (wanted.check().getsHostBlocked())
+            notes.add("Warning: MariaDB and MySQL block a host after 100 such connections.");
+        wanted.restartAfter()
+                .ifPresent(it ->
+                        notes.add(
+                                "If it has passed, and then fails for %d s, %s is restarted, at most %d times in an hour."
+                                        .formatted(
+                                                it.toSeconds(),
+                                                resource,
+                                                AutomaticRestarts.LIMIT)));
+        var older =
+                cluster.hostReports(ServiceReport.TYPE).stream()
+                        .filter(it -> it.current().isEmpty())
+                        .map(HostReport::host)
+                        .toList();
+        if (!older.isEmpty())
+            notes.add(
+                    "Warning: it does not run regularly on %s, where this version of systoled has not reported."
+                            .formatted(NameList.and(older)));
         return notes;
     }
 
@@ -98,7 +154,20 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
                         resource,
                         check.map(it ->
                                         "'%s' --timeout %ds"
-                                                .formatted(it.spec(), it.timeout().toSeconds()))
+                                                        .formatted(
+                                                                it.spec(), it.timeout().toSeconds())
+                                                + it.interval()
+                                                        .map(time ->
+                                                                " --every %ds"
+                                                                        .formatted(
+                                                                                time.toSeconds()))
+                                                        .orElse("")
+                                                + it.restartAfter()
+                                                        .map(time ->
+                                                                " --restart-after %ds"
+                                                                        .formatted(
+                                                                                time.toSeconds()))
+                                                        .orElse(""))
                                 .orElse("--remove"));
     }
 

@@ -6,9 +6,11 @@ import io.systole.control.cluster.edit.RequestedStops;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.workflow.HardStop;
 import io.systole.control.cluster.workflow.Restart;
 import io.systole.control.cluster.workflow.RestartInPlace;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /// The request of `systole restart`, which stops a resource and starts it again, on its host if it can run there. The start
@@ -17,10 +19,20 @@ import java.util.Optional;
 /// [Restart] sets a temporary `target-role=Stopped`. [RestartInPlace] adds location rules that bring the resource, and the
 /// dependants that stop with it, back to their hosts. It needs the scheduler's plan to find those dependants, so only
 /// [#in(Snapshot)] adds the rules.
-public record RestartResource(String resource) implements ResourceRequest {
+///
+/// @param isHard whether the guest gets no time to shut down: see [HardStop]
+public record RestartResource(String resource, boolean isHard) implements ResourceRequest {
+    public RestartResource(String resource) {
+        this(resource, /* isHard= */ false);
+    }
+
     @Override
     public Element in(Element document, Instant now) {
-        return Restart.begin(ResourceSettings.withoutReason(document, resource), resource, now);
+        return Restart.begin(
+                HardStop.with(
+                        ResourceSettings.withoutReason(document, resource), resource, isHard, now),
+                resource,
+                now);
     }
 
     @Override
@@ -30,7 +42,7 @@ public record RestartResource(String resource) implements ResourceRequest {
 
     @Override
     public Optional<String> objection(Element document) {
-        if (Restart.isStopping(document, resource))
+        if (!isHard && Restart.isStopping(document, resource))
             return Optional.of(resource + " is being restarted already.");
         return ActiveOnHost.hosts(document, resource).isEmpty()
                 ? Optional.of(RequestedStops.explain(document, resource))
@@ -39,7 +51,17 @@ public record RestartResource(String resource) implements ResourceRequest {
 
     @Override
     public Optional<RequestRefusal> refusal(ChangePlan plan) {
-        return RefusalReasons.whyNotStopped(plan, resource);
+        return RefusalReasons.whyNotStopped(plan, resource)
+                .or(() ->
+                        isHard
+                                ? HardStop.obstacle(plan.before(), resource)
+                                        .flatMap(RequestRefusal::of)
+                                : Optional.empty());
+    }
+
+    @Override
+    public List<String> notes(ChangePlan plan) {
+        return isHard ? List.of(HardStop.warning(resource)) : List.of();
     }
 
     @Override
@@ -62,7 +84,7 @@ public record RestartResource(String resource) implements ResourceRequest {
 
     @Override
     public String command() {
-        return "systole restart " + resource;
+        return "systole restart " + resource + (isHard ? " --hard" : "");
     }
 
     @Override

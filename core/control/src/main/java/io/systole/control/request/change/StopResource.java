@@ -6,26 +6,49 @@ import io.systole.control.cluster.edit.NameLookup;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.edit.TargetRole;
 import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.workflow.HardStop;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /// The request of `systole stop`, which stops a resource until it is started again on request.
-public record StopResource(String resource) implements ResourceRequest {
+///
+/// @param isHard whether the guest gets no time to shut down: see [HardStop]
+public record StopResource(String resource, boolean isHard) implements ResourceRequest {
+    public StopResource(String resource) {
+        this(resource, /* isHard= */ false);
+    }
+
     @Override
     public Element in(Element document, Instant now) {
-        return TargetRole.stopped(ResourceSettings.withoutReason(document, resource), resource);
+        return TargetRole.stopped(
+                HardStop.with(
+                        ResourceSettings.withoutReason(document, resource), resource, isHard, now),
+                resource);
     }
 
     @Override
     public Optional<String> objection(Element document) {
+        // A hard stop may cut short one that is under way.
         return TargetRole.isStopped(document, resource)
+                        && (!isHard || ActiveOnHost.hosts(document, resource).isEmpty())
                 ? Optional.of(resource + " is stopped on request already.")
                 : Optional.empty();
     }
 
     @Override
     public Optional<RequestRefusal> refusal(ChangePlan plan) {
-        return RefusalReasons.whyNotStopped(plan, resource);
+        return RefusalReasons.whyNotStopped(plan, resource)
+                .or(() ->
+                        isHard
+                                ? HardStop.obstacle(plan.before(), resource)
+                                        .flatMap(RequestRefusal::of)
+                                : Optional.empty());
+    }
+
+    @Override
+    public List<String> notes(ChangePlan plan) {
+        return isHard ? List.of(HardStop.warning(resource)) : List.of();
     }
 
     @Override
@@ -53,7 +76,7 @@ public record StopResource(String resource) implements ResourceRequest {
 
     @Override
     public String command() {
-        return "systole stop " + resource;
+        return "systole stop " + resource + (isHard ? " --hard" : "");
     }
 
     @Override

@@ -251,7 +251,7 @@ public final class OperatedCluster {
     /// still in a history would be noted again.
     public ClusterReply dismissFailedChecks(String resource) {
         return cluster.update(basis -> {
-            Element changed = FailedCheckNotes.without(basis, resource);
+            Element changed = FailedCheckNotes.dismissed(basis, resource);
             return CibValues.hasSameConfiguration(basis, changed)
                     ? ClusterReply.accepted()
                     : change(basis, changed);

@@ -123,7 +123,11 @@ public final class ProgressWatcher {
         for (FailedCheck it : cluster.view().snapshot().observe().failedChecks())
             if (failedChecks.containsKey(it.resource())
                     || (withEarlier && scope.resources().contains(it.resource())))
-                sentences.put(it.resource(), it.describe() + ". " + it.advice());
+                sentences.put(
+                        it.resource(),
+                        it.describe()
+                                + ". "
+                                + FailedCheckNotes.advice(cluster.view().snapshot(), it));
         return List.copyOf(sentences.values());
     }
 

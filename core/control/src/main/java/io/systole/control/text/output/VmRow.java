@@ -4,6 +4,7 @@ import io.systole.control.assessment.risk.ClusterStatus;
 import io.systole.control.assessment.status.PlacedResource;
 import io.systole.control.assessment.status.PlacedResource.Migration;
 import io.systole.control.assessment.status.PlacedResource.State;
+import io.systole.control.assessment.status.ServiceStatus;
 import io.systole.control.cluster.report.LeftoverDomain;
 import io.systole.control.cluster.report.VmFinding;
 import io.systole.model.NodeName;
@@ -61,11 +62,28 @@ public record VmRow(
         String summary = status.protection().sentence();
         return of(
                 vm,
-                vm.note().map(it -> hasNote(summary, vm.id(), it) ? "see above" : it),
+                vm.note()
+                        .map(it -> hasNote(summary, vm.id(), it) ? "see above" : it)
+                        .or(() -> serviceNote(vm, status)),
                 vm.migration()
                         .map(it -> Duration.between(it.began(), status.at()))
                         .filter(Duration::isPositive),
                 isSuspended(vm.id(), status));
+    }
+
+    private static Optional<String> serviceNote(PlacedResource vm, ClusterStatus status) {
+        if (vm.check().isEmpty() || vm.state() != State.RUNNING) return Optional.empty();
+        return status.services().stream()
+                .filter(it ->
+                        it.vm().equals(vm.id())
+                                && (it.regular() || it.state() == ServiceStatus.State.PAUSED))
+                .findFirst()
+                .flatMap(it ->
+                        it.state() == ServiceStatus.State.UP
+                                ? Optional.of(
+                                        "its service is up"
+                                                + it.note().map(" (%s)"::formatted).orElse(""))
+                                : it.note());
     }
 
     private static boolean isSuspended(String vm, ClusterStatus status) {
@@ -95,7 +113,8 @@ public record VmRow(
 
     private static boolean hasNote(String summary, String vm, String note) {
         return summary.contains(vm + " is in doubt: " + note)
-                || summary.contains(vm + " is unhealthy: " + note);
+                || summary.contains(vm + " is unhealthy: " + note)
+                || summary.contains(vm + " is cut off: " + note);
     }
 
     private static List<String> details(Migration migration) {

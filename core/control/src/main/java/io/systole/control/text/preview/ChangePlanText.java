@@ -1,5 +1,6 @@
 package io.systole.control.text.preview;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.cluster.report.HostPlatform;
 import io.systole.control.cluster.report.MigrationProblem;
 import io.systole.control.cluster.report.MissedPrecheck;
@@ -33,6 +34,10 @@ public record ChangePlanText(ChangePlan plan) {
         plan.overriddenPins().forEach(it -> notes.add(it.describe()));
         plan.problems().forEach(it -> notes.add(it.sentence()));
         warningsBeside(request.defects(plan)).forEach(it -> notes.add(it.sentence()));
+        for (FailedCheck it : plan.before().observe().failedChecks())
+            if (plan.impact().live().stream()
+                    .anyMatch(move -> move.resource().equals(it.resource())))
+                notes.add("%s is unhealthy already: %s.".formatted(it.resource(), it.because()));
         postCopyWarnings().forEach(notes::add);
         awaitedJobs().forEach(notes::add);
         capacityWarnings().forEach(notes::add);

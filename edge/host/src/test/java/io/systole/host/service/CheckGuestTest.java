@@ -1,4 +1,4 @@
-package io.systole.host.migration;
+package io.systole.host.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -25,7 +25,7 @@ class CheckGuestTest {
             execFails("Command guest-exec has been disabled: the command is not allowed");
 
     @TempDir private Path directory;
-    private String helper = "[ $1 = domain-name ] && cat $2";
+
     private String name = "www";
 
     private static String execFails(String error) {
@@ -47,14 +47,17 @@ class CheckGuestTest {
                         + virsh
                         + " esac");
         host.program("logger", "echo \"$*\" >%s/syslog".formatted(directory));
-        host.program("helper", helper);
-        Path config = host.file("web.xml", name + "\n");
+        host.program("agent", "exec setsid --wait sh \"$@\"");
+        Path config =
+                host.file("web.xml", "<domain>\n<name>%s</name>\n</domain>\n".formatted(name));
         var environment =
                 new HashMap<>(
                         Map.of("OCF_CHECK_LEVEL", "20", "OCF_RESKEY_config", config.toString()));
         environment.put("HA_RSCTMP", directory.toString());
         environment.putAll(operation);
-        return host.run("sh", "check-guest", "", environment);
+        try (var _ = new HelperStandIn(directory)) {
+            return host.run(directory + "/agent", "check-guest", "", environment);
+        }
     }
 
     @Test
@@ -146,24 +149,21 @@ class CheckGuestTest {
     }
 
     @Test
-    void theNameOfTheDomainIsReadAgainOnlyAfterAChangeOfTheDefinition() throws Exception {
+    void theNameOfTheDomainIsThatOfThePresentDefinition() throws Exception {
         String answering = cannotExecute("No such file or directory");
         name = "former";
         assertEquals("1", checkGuest(ALERT, answering).getLast());
         name = "www";
-        assertEquals(List.of("0"), checkGuest(ALERT, answering));
-        helper = "echo other";
         assertEquals(List.of("0"), checkGuest(ALERT, answering));
     }
 
     @Test
     void anUnknownNameFailsNoOperationAndAFailureIsNotKept() throws Exception {
         String silent = "*) exit 1 ;;";
-        String working = helper;
-        helper = "echo Exception; exit 1";
+        name = "";
         assertEquals("0", checkGuest(ALERT, silent).getLast());
         assertTrue(Files.readString(directory.resolve("syslog")).contains("name of its domain"));
-        helper = working;
+        name = "www";
         assertEquals("1", checkGuest(ALERT, silent).getLast());
         name = "";
         assertEquals("0", checkGuest(ALERT, silent).getLast());
@@ -175,7 +175,7 @@ class CheckGuestTest {
                 "*guest-exec-status*) [ $(date +%%s) -lt %d ] && echo '{\"exited\":false}' ;; *guest-exec*) echo '{\"pid\":7}' ;;"
                         .formatted(Instant.now().getEpochSecond() + 20);
         assertEquals(
-                List.of("the check in the guest has not ended within 1 s", "1"),
-                checkGuest(Map.of(ON_FAIL, "alert", "OCF_RESKEY_CRM_meta_timeout", "1000"), runs));
+                List.of("agent: no answer in 1 s", "1"),
+                checkGuest(Map.of(ON_FAIL, "alert", "OCF_RESKEY_CRM_meta_timeout", "7000"), runs));
     }
 }

@@ -1,4 +1,4 @@
-package io.systole.host.migration;
+package io.systole.host.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -21,6 +21,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -41,6 +42,12 @@ class ServiceCheckTest {
     @TempDir private Path directory;
     private final Map<String, String> parameters = new HashMap<>();
     private int port;
+    private HelperStandIn helper;
+
+    @AfterEach
+    void end() throws IOException {
+        if (helper != null) helper.close();
+    }
 
     @BeforeEach
     void setUpHost() throws IOException {
@@ -52,10 +59,12 @@ class ServiceCheckTest {
                 "cibadmin",
                 """
                 cd %s
-                case $* in *migrate_from*) cat arrival; exit ;; *systole-starting-db*) cat starting; exit ;; esac
-                for name in service-check service-check-timeout systole-unhealthy; do
+                case $* in *migrate_from*) cat arrival || exit 105; exit ;; *systole-starting-db*) cat starting; exit ;; esac
+                echo '<primitive id="db"><meta_attributes>'
+                for name in service-check service-check-timeout service-check-paused-until systole-unhealthy; do
                     [ ! -e $name ] || printf '<nvpair id="x" name="%%s" value="%%s"/>\\n' $name "$(sed 's/&/\\&amp;/g; s/"/\\&quot;/g' $name)"
                 done
+                echo '</meta_attributes></primitive>'
                 """
                         .formatted(directory));
         host.program(
@@ -66,9 +75,11 @@ class ServiceCheckTest {
                 "attrd_updater",
                 "cd %s; case $3 in --update) echo $4 >starting ;; --delete) rm -f starting ;; esac"
                         .formatted(directory));
-        host.program("helper", "[ $1 = domain-name ] && cat $2");
+        helper = new HelperStandIn(directory);
         guest(7, "");
-        parameters.put("OCF_RESKEY_config", host.file("db.xml", "db\n").toString());
+        parameters.put(
+                "OCF_RESKEY_config",
+                host.file("db.xml", "<domain>\n<name>db</name>\n</domain>\n").toString());
         try (var free = listen()) {
             port = free.getLocalPort();
         }
@@ -128,7 +139,8 @@ class ServiceCheckTest {
         assertEquals(PASSES, call(ARRIVAL));
         assertEquals(PASSES, call(MONITOR));
         assertTrue(
-                report().startsWith("its check has failed after its migration to kvm2"), report());
+                report().startsWith("its check has failed after its start"),
+                "no migration is blamed for it");
         try (var _ = listen()) {
             assertEquals(PASSES, call(MONITOR));
         }
@@ -196,6 +208,7 @@ class ServiceCheckTest {
         file("on-migration-check-fail", "restart");
         call(START);
         assertEquals(PASSES, call(MONITOR));
+        Files.delete(directory.resolve("systole-unhealthy"));
         assertEquals(PASSES, call(ARRIVAL));
         assertEquals("1", call(MONITOR).getLast());
         Files.delete(directory.resolve("systole-unhealthy"));
@@ -233,7 +246,7 @@ class ServiceCheckTest {
     @Test
     void theCheckAfterAMigrationByXlDoesNotStartLibvirt() throws Exception {
         var host = new StandIns(directory);
-        parameters.put("OCF_RESKEY_xmfile", host.file("db.cfg", "db\n").toString());
+        parameters.put("OCF_RESKEY_xmfile", host.file("db.cfg", "name = \"db\"\n").toString());
         host.program("virsh", "touch %s/started; exit 1".formatted(directory));
         assertEquals(
                 List.of("not checked: a Xen guest has no QEMU guest agent", "0"),
@@ -245,7 +258,8 @@ class ServiceCheckTest {
     void aXenGuestIsCheckedByItsFirstMonitor() throws Exception {
         parameters.clear();
         parameters.put(
-                "OCF_RESKEY_xmfile", new StandIns(directory).file("db.cfg", "pg\n").toString());
+                "OCF_RESKEY_xmfile",
+                new StandIns(directory).file("db.cfg", "name = \"pg\"\n").toString());
         new StandIns(directory)
                 .program("xl", "[ \"$*\" = 'list pg' ] && printf 'Name ID Mem\\npg 4 512\\n'");
         file("arrival", "<lrm_rsc_op operation=\"migrate_from\" last-rc-change=\"99999999999\"/>");
@@ -292,9 +306,7 @@ class ServiceCheckTest {
 
     @Test
     void onlyA2xxPasses() throws Exception {
-        assumeTrue(
-                Files.exists(Path.of("/usr/bin/curl")),
-                "checks by HTTP need curl: apt install curl");
+
         var server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         server.createContext(
@@ -350,7 +362,7 @@ class ServiceCheckTest {
     @Test
     void aClusterThatDoesNotAnswerFailsNoOperationAndTheCheckIsRepeated() throws Exception {
         String answering = Files.readString(directory.resolve("cibadmin"));
-        new StandIns(directory).program("cibadmin", "sleep 600");
+        new StandIns(directory).program("cibadmin", "exec sleep 600");
         assertEquals(PASSES, call(Map.of(META + "interval", "10000", META + "timeout", "1999")));
         assertTrue(Files.readString(directory.resolve("syslog")).contains("was not completed"));
         file("cibadmin", answering);
@@ -359,12 +371,12 @@ class ServiceCheckTest {
     }
 
     @Test
-    void anUnknownNameFailsNoOperationAndTheCheckIsRepeated() throws Exception {
+    void aFaultOfTheHelperFailsNoOperationAndTheCheckIsRepeated() throws Exception {
         var host = new StandIns(directory);
         host.program("helper", "exit 1");
         assertEquals(PASSES, call(START));
         assertEquals("", report());
-        host.program("helper", "echo db");
+        helper.install();
         assertEquals(PASSES, call(MONITOR));
         assertFalse(report().isEmpty());
     }
@@ -380,18 +392,40 @@ class ServiceCheckTest {
     }
 
     @Test
-    void theQueryOfAUrlIsInNoProcessList() throws Exception {
-        Path seen = directory.resolve("seen");
-        new StandIns(directory)
-                .program(
-                        "curl",
-                        "{ cat /proc/$$/cmdline /proc/$PPID/cmdline; echo; cat; } >%s; echo status 500"
-                                .formatted(seen));
-        file("service-check", "http://web/health?token=hidden");
+    void theQueryOfAUrlIsInNoReport() throws Exception {
+        file("service-check", "http://127.0.0.1:%d/health?token=hidden".formatted(port));
         call(ARRIVAL);
-        List<String> lines = Files.readAllLines(seen);
-        assertFalse(lines.getFirst().contains("hidden"), lines::toString);
-        assertEquals("url = \"http://web/health?token=hidden\"", lines.getLast());
-        assertTrue(report().endsWith("(http://web/health: HTTP status 500)"), report());
+        assertTrue(
+                report().endsWith("(http://127.0.0.1:PORT/health: Connection refused)"), report());
+    }
+
+    @Test
+    void theMonitorOfAGuestThatHasPassedStartsNoJava() throws Exception {
+        try (var _ = listen()) {
+            call(START);
+        }
+        new StandIns(directory).program("helper", "echo started");
+        assertEquals(PASSES, call(MONITOR));
+        guest(8, "");
+        assertEquals(List.of("started", "0"), call(MONITOR));
+    }
+
+    @Test
+    void aPausedCheckNeitherReportsNorRestarts() throws Exception {
+        file("service-check-paused-until", "99999999999");
+        file("on-migration-check-fail", "restart");
+        call(ARRIVAL);
+        assertEquals(PASSES, call(MONITOR));
+        assertEquals("", report());
+    }
+
+    @Test
+    void theScriptOfAnEarlierReleaseCanStillMakeItsAttempts() throws Exception {
+        new StandIns(directory).program("agent", "exec sh \"$1\" attempt");
+        var check = Map.of("SYSTOLE_CHECK", "tcp://127.0.0.1:" + port);
+        assertEquals("1", call(check).getLast());
+        try (var _ = listen()) {
+            assertEquals("0", call(check).getLast());
+        }
     }
 }

@@ -1,0 +1,41 @@
+package io.systole.control.request.service;
+
+import io.systole.cib.document.Element;
+import io.systole.control.cluster.edit.ActiveOnHost;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.view.UnfinishedMigrations;
+import io.systole.control.cluster.workflow.AutomaticRestarts;
+import io.systole.control.cluster.workflow.Restart;
+import io.systole.control.request.change.ChangePlan;
+import io.systole.control.request.change.GuestLosses;
+import io.systole.control.request.change.RestartResource;
+import io.systole.model.InstanceName;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.Optional;
+
+/// The restart of a VM for its failing check. It is that of `systole restart`, but nobody reads its plan, so any doubt refuses it.
+sealed interface CheckRestart {
+    record Planned(Element changed) implements CheckRestart {}
+
+    /// @param reason a clause
+    record Refused(String reason) implements CheckRestart {}
+
+    /// @param cluster with the hosts' reports
+    static CheckRestart plan(Snapshot cluster, String vm, String reason) {
+
+        var request = new RestartResource(vm);
+        var plan = ChangePlan.of(cluster, request, Optional.of(reason), /* isForced= */ false);
+        if (cluster.reports().attributes().error().isPresent()
+                || plan.refusal(request, /* isForced= */ false).isPresent()
+                || new GuestLosses(plan).warnings().findAny().isPresent())
+            return new Refused("the plan of its restart has a refusal or a warning");
+        if (!new UnfinishedMigrations(cluster).endangers(plan.changed()).isEmpty())
+            return new Refused("that would break a migration");
+        Snapshot stopped = plan.after().atRest();
+        Element started = stopped.with(Restart.end(stopped.document(), vm)).atRest().document();
+        for (Outage it : plan.outages())
+            if (ActiveOnHost.hosts(started, InstanceName.base(it.resource())).isEmpty())
+                return new Refused(it.resource() + " would not start again");
+        return new Planned(AutomaticRestarts.with(plan.changed(), vm, cluster.now()));
+    }
+}

@@ -1,0 +1,289 @@
+package io.systole.control.request.service;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
+import io.systole.control.CibStore;
+import io.systole.control.ClusterReply;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.quorum.QuorumLoss;
+import io.systole.control.cluster.report.DaemonReports;
+import io.systole.control.cluster.report.ServiceObservation;
+import io.systole.control.cluster.report.ServiceReport;
+import io.systole.control.cluster.report.TaskStatus;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.view.UnfinishedMigrations;
+import io.systole.control.cluster.workflow.AutomaticRestarts;
+import io.systole.control.cluster.workflow.CheckSettings;
+import io.systole.control.cluster.workflow.FailedCheckNotes;
+import io.systole.control.cluster.workflow.HardStop;
+import io.systole.control.cluster.workflow.Restart;
+import io.systole.model.NodeName;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The task of `systoled` that checks services regularly. It publishes what this host observes. For the VMs that run here it
+/// also notes failures in the CIB, and begins restarts: only their own host can ask the hypervisor why a guest is silent.
+/// Not thread-safe.
+public final class ServiceSupervisor {
+    /// The pause between two calls of [#update].
+    public static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /// After a longer time without a call, or a step of the clock, nothing is known about the time in between.
+    private static final Duration GAP = Duration.ofSeconds(15);
+
+    private final NodeName self;
+    private final CibStore cluster;
+    private final ServiceHost host;
+    private final Supplier<Snapshot> snapshots;
+    private final Supplier<DaemonReports> reports;
+    private final TaskStatus status;
+    private final Consumer<String> log;
+    private final PeerReports peers;
+    private final GuestTerminator terminator;
+    private final Map<String, ServiceWatch> watches = new LinkedHashMap<>();
+
+    /// By VM, why the plan of its last restart was refused.
+    private final Map<String, String> refusals = new HashMap<>();
+
+    /// The VMs that this host has had stopped for a restart.
+    private final Set<String> restarting = new LinkedHashSet<>();
+
+    private @Nullable Element configuration;
+    private Map<String, CheckSettings> checks = Map.of();
+    private List<String> hardStops = List.of();
+    private @Nullable CheckedVms vms;
+    private Instant updatedAt = Instant.EPOCH;
+    private Instant listenedAt = Instant.EPOCH;
+    private ServiceReport published = ServiceReport.EMPTY;
+
+    /// @param snapshots gives the present CIB and time
+    public ServiceSupervisor(
+            NodeName self,
+            CibStore cluster,
+            ServiceHost host,
+            Supplier<Snapshot> snapshots,
+            Supplier<DaemonReports> reports,
+            TaskStatus status,
+            Consumer<String> log) {
+        this.self = self;
+        this.cluster = cluster;
+        this.host = host;
+        this.snapshots = snapshots;
+        this.reports = reports;
+        this.status = status;
+        this.log = log;
+        peers = new PeerReports(self);
+        terminator = new GuestTerminator(self, host, log);
+    }
+
+    /// Whether the CIB gives any supervisor work.
+    public static boolean isNeeded(Element document) {
+        return CheckSettings.all(document).values().stream().anyMatch(it -> it.isRegular())
+                || !HardStop.marked(document).isEmpty();
+    }
+
+    /// Call this periodically while the CIB is up to date.
+    public void update() {
+        Snapshot present = snapshots.get();
+        Instant now = present.now();
+        if (!CibValues.isOnline(present.document(), self)) return;
+        try {
+            boolean isRead = peers.isDue(now);
+            if (isRead) peers.update(host.reports(), present.document(), now);
+            readConfiguration(present.document());
+            Optional<String> error = Optional.empty();
+            try {
+                if (!watches.isEmpty() || !hardStops.isEmpty()) error = supervise(present);
+                else vms = null;
+            } finally {
+                updatedAt = now;
+                publish(present, isRead);
+            }
+            error.ifPresentOrElse(
+                    it -> status.failed(it, "Power it off with the hypervisor's own command."),
+                    status::succeeded);
+        } catch (IOException failure) {
+            status.failed(
+                    "The results of the service checks can't be passed on (%s)."
+                            .formatted(failure.getMessage()),
+                    "Check `systemctl status pacemaker`.");
+        }
+    }
+
+    private void readConfiguration(Element document) {
+        Element present = document.child("configuration").orElse(document);
+        if (present == configuration) return;
+
+        configuration = present;
+        checks = CheckSettings.all(document);
+        hardStops = HardStop.marked(document);
+        watches.entrySet()
+                .removeIf(it ->
+                        !checks.containsKey(it.getKey())
+                                || !check(it.getKey()).isRegular()
+                                || !check(it.getKey()).spec().equals(it.getValue().spec));
+        checks.forEach((vm, it) -> {
+            if (it.isRegular())
+                watches.computeIfAbsent(vm, _ -> new ServiceWatch(self, host, vm, it, peers));
+        });
+    }
+
+    private CheckSettings check(String vm) {
+        return Objects.requireNonNull(checks.get(vm));
+    }
+
+    /// @return why a guest could not be powered off
+    private Optional<String> supervise(Snapshot present) throws IOException {
+        if (vms == null || vms.cluster.document() != present.document())
+            vms = new CheckedVms(present, checks);
+        CheckedVms current = vms;
+        Instant now = present.now();
+        watchReboots(now);
+        refusals.keySet().removeIf(it -> current.note(it).isEmpty());
+        boolean hasGap = Duration.between(updatedAt, now).abs().compareTo(GAP) > 0;
+        var notes = new LinkedHashMap<String, Optional<FailedCheck>>();
+        var due = new LinkedHashMap<String, RestartTimer>();
+        watches.forEach((vm, watch) -> {
+            if (hasGap) watch.interrupt(now);
+            watch.advance(check(vm), current, now);
+            if (watch.hosted().isEmpty()
+                    || watch.observation().isEmpty()
+                    || current.host(vm).isEmpty()) return;
+            HostedService service = watch.hosted().get();
+            ServiceObservation own = watch.observation().get();
+
+            Optional<FailedCheck> note = service.judge(own, check(vm), current.note(vm), now);
+            if (!note.equals(current.note(vm))) notes.put(vm, note);
+            if (check(vm)
+                    .restartAfter()
+                    .filter(it -> service.isRestartDue(own, it, current, now))
+                    .isPresent()) due.put(vm, service.timer);
+        });
+        Optional<String> error = terminator.update(current, hardStops, now);
+        if (!notes.isEmpty()) write(notes, present);
+        for (String vm : List.copyOf(restarting)) if (current.hasEnded(vm)) startAgain(vm, present);
+        // One at a time, because each changes the plan of the next.
+        if (!due.isEmpty())
+            restart(due.firstEntry().getKey(), due.firstEntry().getValue(), present);
+        return error;
+    }
+
+    /// All hosts do that, because a guest may arrive and reboot at any time.
+    private void watchReboots(Instant now) {
+        if (Duration.between(listenedAt, now).abs().compareTo(GAP) < 0) return;
+        var restartable =
+                watches.keySet().stream()
+                        .filter(it -> check(it).restartAfter().isPresent())
+                        .toList();
+        if (restartable.isEmpty()) return;
+        listenedAt = now;
+        host.watchReboots(restartable);
+    }
+
+    private void write(Map<String, Optional<FailedCheck>> notes, Snapshot present)
+            throws IOException {
+        Element changed = present.document();
+        for (var it : notes.entrySet())
+            changed =
+                    it.getValue().isPresent()
+                            ? FailedCheckNotes.with(changed, it.getValue().get())
+                            : FailedCheckNotes.without(changed, it.getKey());
+        // A failed `migration-check` that is still in a history would be noted again at once.
+        changed = FailedCheckNotes.due(present.with(changed)).orElse(changed);
+        if (FailedCheckNotes.noted(changed).equals(FailedCheckNotes.noted(present.document()))
+                || !new UnfinishedMigrations(present).endangers(changed).isEmpty()) return;
+        if (commit(present, changed))
+            notes.forEach((vm, note) ->
+                    log.accept(
+                            note.map(it -> it.describe() + ". See `systole status`.")
+                                    .orElse("The check of %s passes again.".formatted(vm))));
+    }
+
+    /// Returns false if the configuration has changed meanwhile. The next update then decides anew.
+    private boolean commit(Snapshot basis, Element changed) throws IOException {
+        // After a network split, the configuration with the most changes replaces the other.
+        if (!basis.cib().hasQuorum() && basis.quorumLoss() != QuorumLoss.IGNORE)
+            throw new IOException("the cluster has no quorum");
+        ClusterReply reply = cluster.change(basis.document(), changed);
+        if (reply instanceof ClusterReply.Refused(var reason)) throw new IOException(reason);
+        return reply.equals(ClusterReply.accepted());
+    }
+
+    private void restart(String vm, RestartTimer timer, Snapshot present) throws IOException {
+        Instant now = present.now();
+        if (AutomaticRestarts.recent(present.document(), vm, now).size()
+                >= AutomaticRestarts.LIMIT) {
+            timer.giveUp(/* isFinal= */ true);
+            log.accept(
+                    "%s keeps failing, and is no longer restarted. Repair the service in the guest."
+                            .formatted(vm));
+            return;
+        }
+        String reason =
+                "its check has failed for %d s"
+                        .formatted(check(vm).restartAfter().orElseThrow().toSeconds());
+        switch (CheckRestart.plan(present.with(reports.get()), vm, reason)) {
+            case CheckRestart.Refused(var why) -> refusals.put(vm, why);
+            case CheckRestart.Planned(var changed) -> {
+                if (!commit(present, changed)) return;
+                refusals.remove(vm);
+                restarting.add(vm);
+                log.accept("%s is restarted, because %s.".formatted(vm, reason));
+                timer.lifeless().ifPresent(it -> terminator.expectLifeless(vm, it, now));
+            }
+        }
+        timer.obstruct(now);
+    }
+
+    /// The DC does that, too. But without its `systoled` the VM would stay down until the restart expires.
+    private void startAgain(String vm, Snapshot present) throws IOException {
+        Element changed = Restart.end(present.document(), vm);
+        if (changed == present.document() || commit(present, changed)) restarting.remove(vm);
+    }
+
+    /// @param isRead whether the reports have just been read. This host's is lost when Pacemaker restarts
+    private void publish(Snapshot present, boolean isRead) throws IOException {
+        var observations = new LinkedHashMap<String, ServiceObservation>();
+        var left = new ArrayList<String>();
+        var kept = new LinkedHashMap<String, String>();
+        ServiceObservation passing = ServiceObservation.passing(self);
+        watches.forEach((vm, watch) -> {
+            watch.observation().ifPresent(it -> observations.put(vm, it.passes() ? passing : it));
+            if (watch.hasLeftWell()) left.add(vm);
+            watch.hosted()
+                    .filter(_ -> check(vm).restartAfter().isPresent())
+                    .flatMap(it -> it.timer.obstacle())
+                    .or(() -> Optional.ofNullable(refusals.get(vm)))
+                    .ifPresent(it -> kept.put(vm, it));
+        });
+        var report =
+                new ServiceReport(
+                        peers.isAnyFailing()
+                                ? present.now().getEpochSecond() / PeerReports.BEAT.toSeconds()
+                                : 0,
+                        host.commands(),
+                        observations,
+                        left,
+                        kept);
+        if (report.equals(published)
+                && !(isRead
+                        && peers.of(self)
+                                .filter(it -> it.format().equals(report.format()))
+                                .isEmpty())) return;
+        host.publish(report);
+        published = report;
+    }
+}
