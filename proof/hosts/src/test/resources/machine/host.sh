@@ -32,7 +32,14 @@ ip link set lo up
 nsenter --net="$switch" ip link delete "$name" 2>/dev/null || true
 until ip link add eth0 address "02:00:00:00:00:0${address##*.}" type veth peer name "$name" netns "$switch" 2>/dev/null; do sleep 0.02; done
 nsenter --net="$switch" ip link set "$name" master switch up
-ip address add "$address/24" dev eth0
+device=eth0
+# For guests with a network.
+if [[ -e $root/etc/bridged ]]; then
+    device=lan
+    ip link add lan address "02:00:00:00:00:0${address##*.}" up type bridge forward_delay 0
+    ip link set eth0 master lan
+fi
+ip address add "$address/24" dev $device
 ip link set eth0 up
 
 read -r pid _ </proc/self/stat

@@ -131,7 +131,7 @@ class IdleBenchmark {
     }
 
     /// The processor time of each kind of process, with that of its ended children.
-    private static List<Double> seconds(Host host) {
+    static List<Double> seconds(Host host) {
         return Stream.of(SYSTOLED, HELPER, PACEMAKER)
                 .map(it ->
                         host.run(

@@ -48,6 +48,10 @@ public final class Cluster implements AutoCloseable {
         return hosts.named(name);
     }
 
+    public Process startOutside(String... words) throws IOException {
+        return hosts.startOutside(words);
+    }
+
     public PowerSwitch power() {
         return power;
     }

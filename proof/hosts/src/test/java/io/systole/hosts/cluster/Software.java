@@ -30,6 +30,7 @@ public enum Software {
     ANSIBLE("ansible-playbook /usr/lib/python3/dist-packages/apt", "ansible-core python3-apt"),
     GIT("git", "git"),
     BACKUPS("virtnbdbackup virtnbdrestore mke2fs debugfs e2fsck", "virtnbdbackup e2fsprogs"),
+    MARIADB("mariadbd mariadb", "mariadb-server-core mariadb-client-core"),
     DPKG("dpkg", "dpkg"),
     RPM("rpm rpmbuild", "rpm"),
     PROCESSOR_EMULATOR("qemu-x86_64", "qemu-user");

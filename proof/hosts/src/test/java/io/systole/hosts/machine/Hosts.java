@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Hosts on one network switch, with a common directory `/shared`.
 ///
@@ -125,6 +126,15 @@ public final class Hosts implements AutoCloseable {
     /// @param host the host's number, from 1
     public static String managementAddress(int host) {
         return "10.77.0." + (200 + host);
+    }
+
+    /// Starts a program of this machine at the gateway: on the hosts' network, and on none of them. It ends with the hosts.
+    public Process startOutside(String... words) throws IOException {
+        return Command.start(
+                Stream.concat(
+                                Stream.of("nsenter", "-t", String.valueOf(pid), "-n", "-p"),
+                                Stream.of(words))
+                        .toList());
     }
 
     /// Restores all network connections.

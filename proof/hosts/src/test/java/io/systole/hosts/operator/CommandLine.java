@@ -15,7 +15,12 @@ public final class CommandLine {
     }
 
     public static CommandLine on(Host host) {
-        return new CommandLine(host, String.join(" ", HostJava.on(host).program(Main.class)));
+        return of(Main.class, host);
+    }
+
+    /// The same for another program of this build.
+    public static CommandLine of(Class<?> program, Host host) {
+        return new CommandLine(host, String.join(" ", HostJava.on(host).program(program)));
     }
 
     /// @param arguments what follows `systole`
