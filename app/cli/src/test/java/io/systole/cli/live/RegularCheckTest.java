@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cli.Output;
+import io.systole.cli.dev.Documents;
+import io.systole.cli.dev.Example;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.view.ClusterView;
@@ -345,5 +347,21 @@ class RegularCheckTest extends SimulatedCommands {
         expect(11, "doctor", "systole history domU2");
         pass(3600);
         expect(0, "status", "Protected");
+    }
+
+    @Test
+    void whileMostServicesFailNoneIsRestarted() {
+        cluster = started(_ -> Documents.read(Example.OFFICE).root());
+        List<String> desks = List.of("desk-1", "desk-2", "desk-3");
+        for (String vm : desks)
+            expect(0, "check %s http://%1$s/ --restart".formatted(vm), "passes");
+        pass(30);
+        desks.forEach(cluster.services()::kill);
+        pass(300);
+        expect(0, "status", "the network is suspected");
+        assertNothingStopped();
+        cluster.services().repair("desk-1");
+        pass(150);
+        assertEquals(List.of(1, 2, 2), desks.stream().map(this::boots).toList());
     }
 }
