@@ -43,7 +43,6 @@ final class HostedService {
         if (!hasPassed) return;
         isBlind = false;
         timer.passed(began);
-        timer.giveUp(/* isFinal= */ false);
     }
 
     /// Returns how old the attempt behind another host's report may be when that arrives here.
@@ -65,10 +64,7 @@ final class HostedService {
         note = present;
         if (!own.passes() && passesElsewhere(own.since().plus(lag(check)))) {
             isBlind = true;
-            if (passesElsewhere(now.minusSeconds(1))) {
-                timer.passed(now.minus(lag(check)));
-                timer.giveUp(/* isFinal= */ false);
-            }
+            if (passesElsewhere(now.minusSeconds(1))) timer.passed(now.minus(lag(check)));
         }
         state = ServiceState.of(own, isBlind, peers.about(vm, Instant.MIN));
         if (!(state instanceof ServiceState.Up)) upSince = now;

@@ -37,7 +37,9 @@ final class RestartTimer {
     }
 
     void passed(Instant at) {
-        if (at.isAfter(passedAt)) passedAt = at;
+        if (!at.isAfter(passedAt)) return;
+        passedAt = at;
+        hasGivenUp = false;
     }
 
     boolean hasPassedSinceBoot(GuestCondition guest) {
@@ -54,9 +56,9 @@ final class RestartTimer {
         examinations = 0;
     }
 
-    /// @param isFinal whether the guest is left alone; otherwise it may be restarted again
-    void giveUp(boolean isFinal) {
-        hasGivenUp = isFinal;
+    /// Leaves the guest alone until its check passes again.
+    void giveUp() {
+        hasGivenUp = true;
     }
 
     /// Returns why the guest is not restarted, as a clause.

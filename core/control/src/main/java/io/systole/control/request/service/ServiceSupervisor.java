@@ -226,7 +226,7 @@ public final class ServiceSupervisor {
         Instant now = present.now();
         if (AutomaticRestarts.recent(present.document(), vm, now).size()
                 >= AutomaticRestarts.LIMIT) {
-            timer.giveUp(/* isFinal= */ true);
+            timer.giveUp();
             log.accept(
                     "%s keeps failing, and is no longer restarted. Repair the service in the guest."
                             .formatted(vm));
