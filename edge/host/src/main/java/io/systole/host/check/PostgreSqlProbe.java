@@ -52,8 +52,7 @@ final class PostgreSqlProbe {
             var body = new byte[length];
             in.readFully(body);
             if (type == 'E') return ofError(new String(body, UTF_8));
-            // It asks for a password. With 0 it has trusted the account, and goes on until it is
-            // ready.
+            // An authentication request. Code 0 is AuthenticationOk: wait for ReadyForQuery.
             if (type == 'R' && length >= 4 && ByteBuffer.wrap(body).getInt() != 0)
                 return CheckResult.PASSED;
             if (type == 'Z') {

@@ -33,7 +33,7 @@ import java.util.function.Function;
 ///
 /// @param spec         what is tested: the text of a [ServiceCheck]
 /// @param timeout      for how long the service is awaited after a start
-/// @param interval     between regular attempts; zero if the operator wants none, and empty if nobody has said
+/// @param interval     between regular attempts; zero if they are disabled, and empty if it is not set
 /// @param restartAfter for how long it must fail until the VM is restarted; empty for never
 /// @param pausedUntil  the end of `--pause`
 public record CheckSettings(

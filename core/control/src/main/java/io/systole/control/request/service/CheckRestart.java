@@ -13,7 +13,7 @@ import io.systole.model.InstanceName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.util.Optional;
 
-/// The restart of a VM for its failing check. It is that of `systole restart`, but nobody reads its plan, so any doubt refuses it.
+/// The restart of a VM whose check fails. It uses the plan of `systole restart`. Because it is unattended, a warning also prevents it.
 sealed interface CheckRestart {
     record Planned(Element changed) implements CheckRestart {}
 
