@@ -71,6 +71,10 @@ public record VerdictJudge(
                 found.add(
                         "audit does not survive the loss of %s: %s %s"
                                 .formatted(it.hosts(), it.resources(), it.effect()));
+        if (isSaved
+                && !audit.audit().findings().isEmpty()
+                && findings.stream().noneMatch(VerdictJudge::mayStandForAudit))
+            found.add("doctor is silent on what audit finds");
         if (!problems.isEmpty()
                 && findings.stream().allMatch(it -> it.severity() == Severity.ADVICE))
             found.add("doctor misses what wait says: " + problems.getFirst().sentence());
@@ -95,6 +99,16 @@ public record VerdictJudge(
                 Assessment.audit(saved, Audit.Workers.ONE_BY_ONE),
                 view.isSettled() ? Assessment.of(view).problems() : List.of(),
                 cluster.reports().equals(DaemonReports.NONE));
+    }
+
+    private static boolean mayStandForAudit(Finding it) {
+        return it.severity() == Severity.DANGER
+                || EnumSet.of(
+                                RiskKind.AVOIDABLE_OUTAGE,
+                                RiskKind.RESTART_AFTER_LOSS,
+                                RiskKind.OUTAGE_DURING_DRAIN,
+                                RiskKind.NOT_AUDITED)
+                        .contains(it.kind());
     }
 
     private boolean isLossUntried() {

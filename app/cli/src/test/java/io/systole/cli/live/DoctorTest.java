@@ -186,6 +186,7 @@ class DoctorTest extends SimulatedCommands {
         type("drain xen2");
         isFound(11, "If xen1 is lost, domU1 and domU2 will stay down.", "systole undrain xen2");
         assertFalse(out.contains("can NOT be emptied"), out);
+        assertReported("Work on a further host would not be free of outages now");
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 record AvoidableOutage(AuditProblem problem) implements Risk {
 
     static Stream<Risk> find(AssessedCluster cluster) {
-        // While one host is drained, a drain of a second host would often be impossible.
+
         return cluster.drained().isEmpty()
                 ? find(cluster, RiskKind.AVOIDABLE_OUTAGE)
                 : Stream.empty();
@@ -21,6 +21,14 @@ record AvoidableOutage(AuditProblem problem) implements Risk {
     private static Stream<Risk> find(AssessedCluster cluster, RiskKind kind) {
         var found = cluster.auditFindings().filter(it -> kindOf(it, cluster) == kind).toList();
         return AuditProblem.of(found).stream().map(AvoidableOutage::new);
+    }
+
+    /// While one host is drained, a drain of a second is often impossible. That is no fault of the configuration, and needs no fix.
+    static Stream<Risk> findDuringDrain(AssessedCluster cluster) {
+        return Risk.when(
+                !cluster.drained().isEmpty()
+                        && find(cluster, RiskKind.AVOIDABLE_OUTAGE).findAny().isPresent(),
+                new ClusterRisk.OutageDuringDrain());
     }
 
     /// Finds restarts on healthy hosts, which an ordering is often meant to cause.

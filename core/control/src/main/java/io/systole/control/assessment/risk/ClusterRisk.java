@@ -204,4 +204,15 @@ sealed interface ClusterRisk extends Risk {
                     NextStep.Known.AUDIT.with());
         }
     }
+
+    record OutageDuringDrain() implements ClusterRisk {
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(
+                    "work on a further host would not be free of outages now",
+                    "That may end with the drain of %s. For the details:"
+                            .formatted(NameList.and(cluster.drained())),
+                    NextStep.Known.AUDIT.with());
+        }
+    }
 }

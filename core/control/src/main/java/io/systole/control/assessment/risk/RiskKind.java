@@ -107,6 +107,7 @@ public enum RiskKind {
     STOP_WITHOUT_QUORUM(ADVICE, CONFIGURATION, QuorumRisk.StopsVms::find),
     NOT_AUDITED(ADVICE, STATE, ClusterRisk.NotAudited::find),
     RESTART_AFTER_LOSS(ADVICE, CONFIGURATION, AvoidableOutage::findRestartsAfterLoss),
+    OUTAGE_DURING_DRAIN(ADVICE, STATE, AvoidableOutage::findDuringDrain),
     PEER_TO_PEER(ADVICE, CONFIGURATION, MigrationRisk.PeerToPeer::find),
     GROUPED_VMS(ADVICE, CONFIGURATION, VmSettingRisk.Grouped::find),
     REBOOT_ON_CHANGE(ADVICE, CONFIGURATION, VmSettingRisk.RebootOnChange::find),
