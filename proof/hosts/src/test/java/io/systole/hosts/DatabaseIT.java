@@ -4,6 +4,7 @@ import static io.systole.hosts.cluster.Await.pause;
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.domain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.Cluster;
@@ -37,7 +38,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// A real database and its application, under the package with its default settings. The judge is a client outside the hosts.
 /// With `-Dsystole.database.timed=true`, on an idle machine, the promised times are asserted, too.
-@RealHosts({Software.GUESTS, Software.LIBVIRT, Software.SYSTEMD, Software.DPKG, Software.MARIADB})
+@RealHosts({
+    Software.GUESTS,
+    Software.LIBVIRT,
+    Software.SYSTEMD,
+    Software.DPKG,
+    Software.FUSE,
+    Software.MARIADB
+})
 @Order(RealHosts.LONGEST)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings(
@@ -309,9 +317,127 @@ class DatabaseIT {
         assertEquals(boots, db.boots());
     }
 
-    /// MariaDB counts no errors of its own machine, so this takes a guest.
     @Slow
     @Order(8)
+    @Test
+    void aGuestThatIsSilentDuringASlowMigrationIsNotRestarted() throws Exception {
+        int boots = db.boots();
+        Host source = db.host();
+        db.run("killall -STOP mariadbd");
+        source.run("virsh migrate-setspeed db 1");
+        systole("drain %s --no-wait".formatted(source));
+        pause(SPELL);
+        untilStatus("It is not restarted, because it is migrating");
+        db.run("killall -CONT mariadbd");
+        source.run("virsh migrate-setspeed db 1000");
+        cluster.untilIdle();
+        systole("check db --pause 1h; systole undrain " + source);
+        calmDown();
+        assertEquals(boots, db.boots());
+    }
+
+    @Slow
+    @Order(9)
+    @Test
+    void anApplicationIsNotRestartedWhileOnlyItsDatabaseIsDown() throws Exception {
+        int boots = cluster.boots("app");
+        systole("check db --no-restart; systole check app mysql://db.example --restart; sleep 15");
+        db.run("killall mariadbd");
+        pause(SPELL);
+        untilStatus("app is unhealthy, too");
+        db.run("start-database");
+        calmDown();
+        systole("check app --remove; systole check db --restart");
+        assertEquals(boots, cluster.boots("app"));
+    }
+
+    @Slow
+    @Order(10)
+    @Test
+    void aSilentGuestAgentIsReported() throws Exception {
+        systole("check db agent --no-restart; sleep 15");
+        db.run("killall -STOP qemu-ga");
+        untilStatus("db is unhealthy");
+        db.run("killall -CONT qemu-ga");
+        untilStatus("Protected");
+        systole("check db mysql://db.example --restart");
+        untilWell();
+    }
+
+    /// Starts the guest anew, with its definition changed by `sed`.
+    private static void startWith(String edit) throws IOException {
+        cluster.host("kvm1")
+                .run("sed '%s' /etc/libvirt/cluster/db.xml >/root/db.xml".formatted(edit));
+        systole("edit db --file /root/db.xml --yes && systole start db");
+        untilWell();
+    }
+
+    @Slow
+    @Order(11)
+    @Test
+    void aGuestOnHungStorageIsNotRestarted() throws Exception {
+        systole("stop db --yes");
+        for (Host host : cluster.hosts()) host.run("mount-nas");
+        cluster.host("kvm1").run("install -o nobody -m 666 /vms/disk /shared/nas");
+        startWith("s|/vms/disk|/nas/disk|");
+        int boots = db.boots();
+        Host host = db.host();
+        db.run("killall -STOP mariadbd");
+        host.run("kill -STOP $(cat /run/nas.pid)");
+        try {
+            pause(SPELL);
+            untilStatus("It is not restarted, because its storage does not answer");
+        } finally {
+            host.run("kill -CONT $(cat /run/nas.pid)");
+        }
+        db.run("killall -CONT mariadbd");
+        calmDown();
+        assertEquals(boots, db.boots());
+    }
+
+    @Slow
+    @Order(12)
+    @Test
+    void aServiceThatFailsAfterEachBootIsRestartedThreeTimes() throws Exception {
+        // A new check, for which the earlier restarts don't count.
+        systole(
+                "check db --remove; systole check db mysql://db.example --restart-after 20s --timeout 10m");
+        int boots = db.boots();
+        for (int round = 1; round <= 4; round++) {
+            client.untilAnswered();
+            pause(Duration.ofSeconds(20));
+            db.run("killall mariadbd");
+            int expected = boots + Math.min(round, 3);
+            until("it boots", () -> db.boots() == expected);
+        }
+        untilStatus("it was restarted 3 times within an hour");
+        pause(Duration.ofSeconds(40));
+        assertEquals(boots + 3, db.boots());
+        db.run("start-database");
+        client.untilAnswered();
+        systole("check db --remove; systole check db mysql://db.example --timeout 10m");
+        untilWell();
+    }
+
+    @Slow
+    @Order(13)
+    @Test
+    void withThePanicDeviceThatDoctorSuggestsAPanicIsRecoveredInSeconds() throws Exception {
+        assertTrue(systole("doctor || true").contains("pvpanic"));
+        systole("stop db --yes");
+        startWith("s|</devices>|<panic model=\"isa\"/>&|");
+        assertFalse(systole("doctor || true").contains("pvpanic"));
+        int boots = db.boots();
+        db.panic();
+        Instant failed = Instant.now();
+        until("it boots", () -> db.boots() == boots + 1);
+        measured("the kernel runs again", since(failed), 40);
+        untilWell();
+    }
+
+    /// MariaDB counts no errors of its own machine, so this takes a guest.
+    @Slow
+    @Order(14)
     @Test
     void aThousandChecksDoNotGetAHostBlockedButPlainConnectionsDo() {
         var repeat = CommandLine.of(RepeatedCheck.class, cluster.host("kvm1"));
