@@ -12,6 +12,7 @@ import io.systole.control.past.history.PastResourceChange;
 import io.systole.control.past.history.PastResourceChange.Result;
 import io.systole.control.past.history.ServiceOutage;
 import io.systole.control.past.trace.HostEvent;
+import io.systole.control.text.format.Display;
 import io.systole.control.text.output.Columns;
 import io.systole.model.Interval;
 import io.systole.model.NodeName;
@@ -112,7 +113,12 @@ public record HistoryText(ZoneId zone) {
         var cells = new ArrayList<List<String>>();
         cells.add(List.of("N", "WHEN", "WHAT", "WHY"));
         for (Row row : rows)
-            cells.add(List.of(row.number(), time(row.at()), row.what(), row.why()));
+            cells.add(
+                    List.of(
+                            row.number(),
+                            time(row.at()),
+                            row.what(),
+                            Display.localized(row.why(), zone)));
         return Columns.of(cells);
     }
 
@@ -181,7 +187,7 @@ public record HistoryText(ZoneId zone) {
         for (ExplainedChange movement : decision.movements()) {
             text.append('\n').append(sentence(movement.movement())).append('\n');
             for (String reason : movement.because())
-                text.append("  because ").append(reason).append('\n');
+                text.append("  because ").append(Display.localized(reason, zone)).append('\n');
         }
         if (!decision.configuration().isEmpty()) {
             text.append("\nWhat had changed in the configuration since the decision before:\n");

@@ -390,6 +390,8 @@ class ReportedClustersTest {
     void anAuditNamesAVmThatKeepsFailing() {
         assertEquals(11, run(new CommandLine(new AuditCommand().command()), "crash-loop"));
         assertShown("db has failed 40 times on n1, last at 2027-01-01", "systole history db");
+        run(new CommandLine(new Simulate().command()), "crash-loop", "--why", "db");
+        assertShown("it stays on n1", "and db has failed 40 times on n1, last at 2027-01-01");
     }
 
     @Test
@@ -401,7 +403,8 @@ class ReportedClustersTest {
                 "db-port_monitor_10000@n1=1",
                 "--why",
                 "db");
-        assertShown("because the monitor of db-port on n1 failed");
+        assertShown(
+                "because the monitor of db-port on n1 failed", "db is the container of db-port");
         assertFalse(out.toString().contains("is kept"), out::toString);
     }
 }

@@ -10,12 +10,14 @@ import io.systole.cli.dev.Documents;
 import io.systole.cli.dev.Example;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.secret.Disclosure;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.cluster.workflow.HardStop;
 import io.systole.control.cluster.workflow.PendingChanges;
 import io.systole.control.past.history.CibUpdate;
 import io.systole.control.past.history.ClusterHistory;
+import io.systole.control.past.history.ExplainedDecision;
 import io.systole.control.past.history.JournalEntry;
 import io.systole.control.request.change.CheckService;
 import io.systole.model.NodeName;
@@ -97,11 +99,23 @@ class RegularCheckTest extends SimulatedCommands {
         for (; !cluster.checks().answers(DB); waited++) {
             assertTrue(waited < 100 || boots(DB) == 2);
             assertEquals(1, boots(APP));
+            if (waited == 55)
+                expect(0, "status", "It is restarted when its check has failed for 60 s");
             pass(1);
         }
         pass(60);
         assertEquals(2, boots(APP));
         expect(0, "status", "Protected: all VMs run");
+        var reasons =
+                ClusterHistory.of(entries).decisions().stream()
+                        .flatMap(it ->
+                                ExplainedDecision.of(it, _ -> Policy.CONTINUITY, Disclosure.MASKED)
+                                        .movements()
+                                        .stream())
+                        .map(it -> it.because().getFirst())
+                        .toList();
+        assertEquals(
+                "it had waited for the service of domU1", reasons.getLast(), reasons::toString);
         var outages = ClusterHistory.of(entries).timeline().serviceOutages();
         assertEquals(1, outages.size(), outages::toString);
         assertEquals(

@@ -7,6 +7,7 @@ import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,6 +16,9 @@ import java.util.List;
 record ApparentObstacles(DecidedPlan decided) {
     /// The agents of storage that is usable only on the node where it is active, so that an ordering alone is not enough.
     private static final List<String> LOCAL_STORAGE = List.of("Filesystem", "LVM", "LVM-activate");
+
+    /// From so many failures on they are named even for a VM that runs again.
+    private static final int REPEATED = 3;
 
     /// Returns a cause for each apparent obstacle. The four kinds are tested in the order given above.
     List<Cause> of(Primitive primitive) {
@@ -51,6 +55,18 @@ record ApparentObstacles(DecidedPlan decided) {
                 && (outcome.is(ResourceChange.Verb.START)
                         || outcome.is(ResourceChange.Verb.RECOVER)))
             found.add(new Reason.FewFailures(name, node.name(), threshold).causedBy(failures));
+        int times = decided.situation.ownFailCount(primitive, node);
+        if (primitive.isVm()
+                && outcome.change().isEmpty()
+                && times >= REPEATED
+                && times < threshold)
+            found.add(
+                    new Reason.EarlierFailures(
+                                    name,
+                                    node.name(),
+                                    times,
+                                    node.lastFailure(primitive.baseId()).map(Instant::toString))
+                            .asLeaf());
         return found;
     }
 

@@ -311,7 +311,12 @@ final class CauseSearch {
         // A VM or container may be stopped because a resource inside it has failed.
         if (outcome.disturbed())
             for (Primitive inside : primitive.launched())
-                if (situation.of(inside).failed()) found.addAll(own.failures(inside));
+                if (situation.of(inside).failed()) {
+                    found.addAll(own.failures(inside));
+                    // Not for the connection to a guest node, which no administrator has put there.
+                    if (!inside.agent().type().equals("remote"))
+                        found.add(new Reason.Contains(outcome.name(), inside.plainName()).asLeaf());
+                }
         if (decided.isLeftAlone(primitive) && outcome.before().isEmpty())
             found.addAll(own.failures(primitive));
         if (situation.of(primitive).startPending())

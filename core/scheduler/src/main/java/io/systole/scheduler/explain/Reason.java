@@ -121,6 +121,9 @@ public sealed interface Reason {
     /// The clone lacks `interleave=true`, so each of its instances depends on all instances of the partner.
     record NotInterleaved(String resource, String partner) implements Reason {}
 
+    /// It is the `container` of the partner, whose failures count as its own.
+    record Contains(String resource, String partner) implements Reason {}
+
     /// One link of a chain of resources that wait without end.
     record WaitsInVain(String resource, String partner, Optional<ResourceLink> bond)
             implements Reason {}
@@ -369,6 +372,12 @@ public sealed interface Reason {
 
     /// It has failed there, but less often than its `migration-threshold`.
     record FewFailures(String resource, NodeName node, int migrationThreshold) implements Reason {}
+
+    /// It runs, but has failed there several times.
+    ///
+    /// @param value the time of the last failure
+    record EarlierFailures(String resource, NodeName node, int failCount, Optional<String> value)
+            implements Reason {}
 
     // ---- Promotion.
 

@@ -240,6 +240,12 @@ final class ReasonText {
             case Reason.FewFailures(var name, var node, var most) ->
                     "%s has not failed often enough to be kept from %s (migration-threshold %s)"
                             .formatted(name, node, Score.of(most));
+            case Reason.EarlierFailures(var name, var node, var times, var last) ->
+                    "%s has failed %d times on %s%s"
+                            .formatted(
+                                    name, times, node, last.map(", last at "::concat).orElse(""));
+            case Reason.Contains(var name, var inside) ->
+                    "%s is the container of %s".formatted(name, inside);
             case Reason.SimilarAttribute(var name) -> "no node has it; maybe " + name + " is meant";
             case Reason.Stays it -> stays(it);
             case Reason.PromotionLocation(var name, var node, var by) ->

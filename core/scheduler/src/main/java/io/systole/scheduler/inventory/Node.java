@@ -1,7 +1,9 @@
 package io.systole.scheduler.inventory;
 
+import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Score;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -145,5 +147,16 @@ public final class Node {
     @Override
     public String toString() {
         return name.value();
+    }
+
+    /// Returns the latest time in the attributes `last-failure-RESOURCE#OPERATION`.
+    public Optional<Instant> lastFailure(String resource) {
+        String prefix = "last-failure-" + resource;
+        return attributes().entrySet().stream()
+                .filter(it -> it.getKey().equals(prefix) || it.getKey().startsWith(prefix + "#"))
+                .map(it -> LenientParser.integer(it.getValue()).orElse(0))
+                .filter(it -> it > 0)
+                .map(Instant::ofEpochSecond)
+                .max(Instant::compareTo);
     }
 }

@@ -3,10 +3,8 @@ package io.systole.scheduler.observe;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
-import io.systole.model.LenientParser;
 import io.systole.model.Score;
 import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.Situation;
 import java.time.Instant;
@@ -52,23 +50,13 @@ final class FailureObserver {
                                     history.record().id(),
                                     new Score(history.resource().options().migrationThreshold()),
                                     new Score(failures),
-                                    lastFailure(history.resource(), history.node())));
+                                    history.node()
+                                            .lastFailure(history.resource().baseId())
+                                            .map(TIME::format)));
         }
         return byNode.entrySet().stream()
                 .map(entry -> new FailureSummary.OnNode(entry.getKey().name(), entry.getValue()))
                 .toList();
-    }
-
-    /// Returns the latest time in the node attributes `last-failure-RSC#OPERATION`.
-    private static Optional<String> lastFailure(Primitive resource, Node node) {
-        long latest = 0;
-        String prefix = "last-failure-" + resource.baseId();
-        for (var attribute : node.attributes().entrySet()) {
-            String name = attribute.getKey();
-            if (!name.equals(prefix) && !name.startsWith(prefix + "#")) continue;
-            latest = Math.max(latest, LenientParser.integer(attribute.getValue()).orElse(0));
-        }
-        return latest > 0 ? Optional.of(time(latest)) : Optional.empty();
     }
 
     /// Describes a failed operation, with the details and the wording of Pacemaker's status display.

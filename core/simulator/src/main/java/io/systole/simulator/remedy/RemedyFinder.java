@@ -284,6 +284,8 @@ final class RemedyFinder {
                     Reason.ClusterShutDown _,
                     Reason.AllOnStandby _,
                     Reason.ShallRun _,
+                    Reason.EarlierFailures _,
+                    Reason.Contains _,
                     Reason.Starting _,
                     Reason.Removed _,
                     Reason.Unmanaged _,

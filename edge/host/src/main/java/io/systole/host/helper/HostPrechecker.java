@@ -150,6 +150,8 @@ final class HostPrechecker {
                     // These are the risks for migration and storage. `needs` shows whether the
                     // cluster starts a storage resource before the VM.
                     if (isRunning) results.addAll(risks.ofRunning(it -> cluster.needs(id, it)));
+                    if (cluster.check(id).isPresent() && definition.lacksPanicDevice())
+                        results.add(new Found(id, Kind.NO_PANIC_DEVICE, /* subject= */ ""));
                     // Look for TPM state or UEFI variables that a stop or a move would lose. A
                     // running guest's own XML shows which of these files it really uses.
                     Definition inEffect =

@@ -73,6 +73,8 @@ public record VmFinding(
         NO_HYPERVISOR,
         /// An HVM guest of `xl` lacks the parameter `shutdown_acpi`.
         NO_ACPI_SHUTDOWN,
+        /// A guest of QEMU with a service check can't tell its hypervisor of a panic.
+        NO_PANIC_DEVICE,
         UNMANAGED,
         NOT_CHECKED;
 
@@ -120,7 +122,10 @@ public record VmFinding(
 
     /// Returns what the findings that are [#merged] with this one have in common.
     public VmFinding commonPart() {
-        if (kind == Kind.UNMANAGED || kind == Kind.NO_HYPERVISOR || kind == Kind.NO_ACPI_SHUTDOWN)
+        if (kind == Kind.UNMANAGED
+                || kind == Kind.NO_HYPERVISOR
+                || kind == Kind.NO_ACPI_SHUTDOWN
+                || kind == Kind.NO_PANIC_DEVICE)
             return new VmFinding(ALL, Optional.empty(), kind, subject);
         return kind == Kind.COPY_OUTDATED || kind == Kind.OWN_DEFINITION
                 ? new VmFinding(ALL, host, kind, subject)
@@ -177,6 +182,8 @@ public record VmFinding(
                             "the parameter hypervisor is missing for %1$s, so Systole treats a guest of %3$s as one of QEMU";
                     case NO_ACPI_SHUTDOWN ->
                             "without PV drivers in the guest, each stop of %1$s is a power cut (shutdown_acpi is not set)";
+                    case NO_PANIC_DEVICE ->
+                            "only its check would notice a panic of the kernel in %1$s";
                     case UNMANAGED ->
                             "the definition of %1$s does not follow snapshots, and hosts don't repair their copies";
                     case NOT_CHECKED -> "not checked for %1$s: %3$s";
@@ -244,6 +251,8 @@ public record VmFinding(
                             "Migrations then fail, and the hosts' checks ask the wrong driver. Set on-change=keep, so that the change restarts nothing, and then the parameter hypervisor=%3$s.";
                     case NO_ACPI_SHUTDOWN ->
                             "Set on-change=keep, so that the change restarts nothing, and then the parameter shutdown_acpi=true. For a guest with PV drivers, shutdown_acpi=false silences this suggestion.";
+                    case NO_PANIC_DEVICE ->
+                            "With `<panic model='isa'/>` among its devices, and the driver pvpanic in the guest, it is recovered in seconds. `systole edit` adds that for the next start.";
                     case UNMANAGED ->
                             "Let Systole manage it, without a restart: systole edit --sync";
                     case NOT_CHECKED -> "Make sure that each host provides it.";

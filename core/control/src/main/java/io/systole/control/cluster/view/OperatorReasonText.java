@@ -64,6 +64,7 @@ public record OperatorReasonText(Element document, List<PastFencing> fencings) {
         return reason instanceof Reason.Note
                 || (reason instanceof Reason.Unhealthy && why.outcome().healthy())
                 || reason instanceof Reason.FewFailures
+                || reason instanceof Reason.EarlierFailures
                 || reason instanceof Reason.WaitsForOperation
                 || reason instanceof Reason.WaitsForService
                 || reason instanceof Reason.WaitsForFencing;

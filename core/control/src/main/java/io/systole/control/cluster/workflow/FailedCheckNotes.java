@@ -67,10 +67,16 @@ public final class FailedCheckNotes {
         if (failure.occasion() == FailedCheck.Occasion.OUTSIDE)
             return "Check the guests' network on %s, and on each host that can't reach it: the fault may be on either side."
                     .formatted(failure.host());
+        var reports = ServiceReport.byHost(cluster.hostReports(ServiceReport.TYPE));
         Optional<String> kept =
-                ServiceReport.byHost(cluster.hostReports(ServiceReport.TYPE)).values().stream()
+                reports.values().stream()
                         .flatMap(it -> Stream.ofNullable(it.kept().get(vm)))
                         .findFirst();
+        if (kept.isEmpty()
+                && check.get().restartAfter().isPresent()
+                && reports.containsKey(failure.host()))
+            return "It is restarted when its check has failed for %d s. To prevent that: systole check %s --pause 1h"
+                    .formatted(check.get().restartAfter().get().toSeconds(), vm);
         return kept.map("It is not restarted, because %s. "::formatted).orElse("")
                 + "Repair the service in the guest, or restart it: systole restart "
                 + vm;

@@ -155,6 +155,13 @@ public record Definition(
                 .orElseThrow();
     }
 
+    /// Returns whether this is a PC under QEMU that does not report a panic of its kernel.
+    public boolean lacksPanicDevice() {
+        return hypervisor().startsWith("qemu")
+                && text.contains("x86_64")
+                && !text.contains("<panic");
+    }
+
     /// Returns the files with the TPM state and the UEFI variables.
     public List<HostUse> stateFiles() {
         return uses.stream().filter(HostUse::isState).toList();

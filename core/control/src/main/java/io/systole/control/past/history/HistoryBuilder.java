@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
     private record Pending(PastOperation operation, DecisionDraft draft) {}
 
     /// The decisions, by the id of their transition.
-    private final Map<String, DecisionDraft> drafts = new LinkedHashMap<>();
+    private final SequencedMap<String, DecisionDraft> drafts = new LinkedHashMap<>();
 
     private final List<HostEvent> hostEvents = new ArrayList<>();
     private final List<FalseAlarm> alarms = new ArrayList<>();
@@ -164,11 +165,22 @@ public final class HistoryBuilder implements Consumer<JournalEntry> {
                                     entry.at(),
                                     /* before= */ decidedOn,
                                     /* previous= */ decidedLast,
+                                    startedLast(),
                                     /* movements= */ List.of()));
             decidedLast = decidedOn;
             drafts.put(operation.transition(), draft);
         }
         if (operation.is(Task.MIGRATE_TO)) migrations.put(operation.resource(), draft);
         return draft;
+    }
+
+    private List<String> startedLast() {
+        return Stream.ofNullable(drafts.lastEntry())
+                .flatMap(it -> it.getValue().decision(reports).movements().stream())
+                .filter(it ->
+                        it.manner() == PastResourceChange.Manner.STARTED
+                                || it.manner() == PastResourceChange.Manner.RESTARTED)
+                .map(PastResourceChange::resource)
+                .toList();
     }
 }

@@ -1,11 +1,14 @@
 package io.systole.control.past.history;
 
+import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.DependencyGraph;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.edit.TargetRole;
+import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import java.time.Instant;
@@ -18,11 +21,13 @@ import java.util.Optional;
 /// @param at        when this host was notified of that CIB
 /// @param before    the CIB on which the transition was decided
 /// @param previous  the CIB on which the previous decision was made, or the first one that was read
+/// @param startedBefore the resources that the previous decision has started
 public record PastDecision(
         String number,
         Instant at,
         Element before,
         Element previous,
+        List<String> startedBefore,
         List<PastResourceChange> movements) {
     public PastDecision {
         movements = List.copyOf(movements);
@@ -53,16 +58,29 @@ public record PastDecision(
         NodeName host = movement.to().orElseThrow();
         if (!ResourceSettings.ids(previous).contains(InstanceName.base(movement.resource())))
             return Optional.of("it was added to the configuration");
+        Cib cib = CibReader.fromTree(before);
         // Only a clone starts an instance merely because a host has become available.
-        if (!CibReader.fromTree(before).resources().isCloned(movement.resource()))
-            return Optional.empty();
+        if (!cib.resources().isCloned(movement.resource()))
+            return awaitedService(cib, movement.resource())
+                    .map("it had waited for the service of "::concat);
         if (Drain.isOn(previous, host)) return Optional.of(host + " is back in service");
         if (!CibValues.isOnline(previous, host))
             return Optional.of(host + " has joined the cluster");
         return Optional.empty();
     }
 
+    /// Returns a dependency with a check that the previous decision has started.
+    private Optional<String> awaitedService(Cib cib, String resource) {
+        return new DependencyGraph(cib)
+                .startsAfter(resource)
+                .filter(it ->
+                        !TargetRole.isStopped(previous, resource)
+                                && CheckSettings.of(before, it).isPresent()
+                                && startedBefore.contains(it))
+                .findFirst();
+    }
+
     public PastDecision with(List<PastResourceChange> otherMovements) {
-        return new PastDecision(number, at, before, previous, otherMovements);
+        return new PastDecision(number, at, before, previous, startedBefore, otherMovements);
     }
 }

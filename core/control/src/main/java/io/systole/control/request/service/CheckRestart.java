@@ -28,7 +28,8 @@ sealed interface CheckRestart {
         if (cluster.reports().attributes().error().isPresent()
                 || plan.refusal(request, /* isForced= */ false).isPresent()
                 || new GuestLosses(plan).warnings().findAny().isPresent())
-            return new Refused("the plan of its restart has a refusal or a warning");
+            return new Refused(
+                    "`systole restart %s --plan` has a refusal or a warning".formatted(vm));
         if (!new UnfinishedMigrations(cluster).endangers(plan.changed()).isEmpty())
             return new Refused("that would break a migration");
         Snapshot stopped = plan.after().atRest();

@@ -3,33 +3,26 @@ package io.systole.control.request.service;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.CibStore;
-import io.systole.control.ClusterReply;
 import io.systole.control.cluster.edit.CibValues;
-import io.systole.control.cluster.quorum.QuorumLoss;
 import io.systole.control.cluster.report.DaemonReports;
 import io.systole.control.cluster.report.ServiceObservation;
 import io.systole.control.cluster.report.ServiceReport;
 import io.systole.control.cluster.report.TaskStatus;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.view.UnfinishedMigrations;
-import io.systole.control.cluster.workflow.AutomaticRestarts;
 import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.cluster.workflow.FailedCheckNotes;
 import io.systole.control.cluster.workflow.HardStop;
-import io.systole.control.cluster.workflow.Restart;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,21 +38,16 @@ public final class ServiceSupervisor {
     private static final Duration GAP = Duration.ofSeconds(15);
 
     private final NodeName self;
-    private final CibStore cluster;
+    private final QuorateWriter writer;
     private final ServiceHost host;
     private final Supplier<Snapshot> snapshots;
-    private final Supplier<DaemonReports> reports;
+
     private final TaskStatus status;
     private final Consumer<String> log;
     private final PeerReports peers;
     private final GuestTerminator terminator;
+    private final ServiceRestarter restarter;
     private final Map<String, ServiceWatch> watches = new LinkedHashMap<>();
-
-    /// By VM, why the plan of its last restart was refused.
-    private final Map<String, String> refusals = new HashMap<>();
-
-    /// The VMs that this host has had stopped for a restart.
-    private final Set<String> restarting = new LinkedHashSet<>();
 
     private @Nullable Element configuration;
     private Map<String, CheckSettings> checks = Map.of();
@@ -79,14 +67,14 @@ public final class ServiceSupervisor {
             TaskStatus status,
             Consumer<String> log) {
         this.self = self;
-        this.cluster = cluster;
+        this.writer = new QuorateWriter(cluster);
         this.host = host;
         this.snapshots = snapshots;
-        this.reports = reports;
         this.status = status;
         this.log = log;
         peers = new PeerReports(self);
         terminator = new GuestTerminator(self, host, log);
+        restarter = new ServiceRestarter(writer, terminator, reports, log);
     }
 
     /// Whether the CIB gives any supervisor work.
@@ -106,7 +94,8 @@ public final class ServiceSupervisor {
             readConfiguration(present.document());
             Optional<String> error = Optional.empty();
             try {
-                if (!watches.isEmpty() || !hardStops.isEmpty()) error = supervise(present);
+                if (!watches.isEmpty() || !hardStops.isEmpty() || restarter.isBusy())
+                    error = supervise(present);
                 else vms = null;
             } finally {
                 updatedAt = now;
@@ -117,8 +106,7 @@ public final class ServiceSupervisor {
                     status::succeeded);
         } catch (IOException failure) {
             status.failed(
-                    "The results of the service checks can't be passed on (%s)."
-                            .formatted(failure.getMessage()),
+                    "The service checks can't take effect (%s).".formatted(failure.getMessage()),
                     "Check `systemctl status pacemaker`.");
         }
     }
@@ -152,7 +140,6 @@ public final class ServiceSupervisor {
         CheckedVms current = vms;
         Instant now = present.now();
         watchReboots(now);
-        refusals.keySet().removeIf(it -> current.note(it).isEmpty());
         boolean hasGap = Duration.between(updatedAt, now).abs().compareTo(GAP) > 0;
         var notes = new LinkedHashMap<String, Optional<FailedCheck>>();
         var due = new LinkedHashMap<String, RestartTimer>();
@@ -173,11 +160,14 @@ public final class ServiceSupervisor {
                     .isPresent()) due.put(vm, service.timer);
         });
         Optional<String> error = terminator.update(current, hardStops, now);
+        restarter.proceed(current, present);
         if (!notes.isEmpty()) write(notes, present);
-        for (String vm : List.copyOf(restarting)) if (current.hasEnded(vm)) startAgain(vm, present);
         // One at a time, because each changes the plan of the next.
         if (!due.isEmpty())
-            restart(due.firstEntry().getKey(), due.firstEntry().getValue(), present);
+            restarter.begin(
+                    current.note(due.firstEntry().getKey()).orElseThrow(),
+                    due.firstEntry().getValue(),
+                    present);
         return error;
     }
 
@@ -205,53 +195,11 @@ public final class ServiceSupervisor {
         changed = FailedCheckNotes.due(present.with(changed)).orElse(changed);
         if (FailedCheckNotes.noted(changed).equals(FailedCheckNotes.noted(present.document()))
                 || !new UnfinishedMigrations(present).endangers(changed).isEmpty()) return;
-        if (commit(present, changed))
+        if (writer.commit(present, changed, "the note of a failed check"))
             notes.forEach((vm, note) ->
                     log.accept(
                             note.map(it -> it.describe() + ". See `systole status`.")
                                     .orElse("The check of %s passes again.".formatted(vm))));
-    }
-
-    /// Returns false if the configuration has changed meanwhile. The next update then decides anew.
-    private boolean commit(Snapshot basis, Element changed) throws IOException {
-        // After a network split, the configuration with the most changes replaces the other.
-        if (!basis.cib().hasQuorum() && basis.quorumLoss() != QuorumLoss.IGNORE)
-            throw new IOException("the cluster has no quorum");
-        ClusterReply reply = cluster.change(basis.document(), changed);
-        if (reply instanceof ClusterReply.Refused(var reason)) throw new IOException(reason);
-        return reply.equals(ClusterReply.accepted());
-    }
-
-    private void restart(String vm, RestartTimer timer, Snapshot present) throws IOException {
-        Instant now = present.now();
-        if (AutomaticRestarts.recent(present.document(), vm, now).size()
-                >= AutomaticRestarts.LIMIT) {
-            timer.giveUp();
-            log.accept(
-                    "%s keeps failing, and is no longer restarted. Repair the service in the guest."
-                            .formatted(vm));
-            return;
-        }
-        String reason =
-                "its check has failed for %d s"
-                        .formatted(check(vm).restartAfter().orElseThrow().toSeconds());
-        switch (CheckRestart.plan(present.with(reports.get()), vm, reason)) {
-            case CheckRestart.Refused(var why) -> refusals.put(vm, why);
-            case CheckRestart.Planned(var changed) -> {
-                if (!commit(present, changed)) return;
-                refusals.remove(vm);
-                restarting.add(vm);
-                log.accept("%s is restarted, because %s.".formatted(vm, reason));
-                timer.lifeless().ifPresent(it -> terminator.expectLifeless(vm, it, now));
-            }
-        }
-        timer.obstruct(now);
-    }
-
-    /// The DC does that, too. But without its `systoled` the VM would stay down until the restart expires.
-    private void startAgain(String vm, Snapshot present) throws IOException {
-        Element changed = Restart.end(present.document(), vm);
-        if (changed == present.document() || commit(present, changed)) restarting.remove(vm);
     }
 
     /// @param isRead whether the reports have just been read. This host's is lost when Pacemaker restarts
@@ -266,7 +214,7 @@ public final class ServiceSupervisor {
             watch.hosted()
                     .filter(_ -> check(vm).restartAfter().isPresent())
                     .flatMap(it -> it.timer.obstacle())
-                    .or(() -> Optional.ofNullable(refusals.get(vm)))
+                    .or(() -> restarter.refusal(vm))
                     .ifPresent(it -> kept.put(vm, it));
         });
         var report =
