@@ -1,6 +1,7 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.MemoryReport;
 import io.systole.cib.status.OperationHistories;
 import io.systole.model.Behavior;
 import io.systole.model.Role;
@@ -380,13 +381,18 @@ final class MigrationStates {
     }
 
     /// Whether a possible hidden operation puts the VM in doubt. A VM without a recurring monitor seems to have one after every
-    /// rewrite of its history. So such a VM is in doubt only if it would be stopped on some node, or if a [ChangeMonitor]
+    /// rewrite of its history. So such a VM is in doubt only if it would be stopped on some node, if a drain may be taking it to
+    /// measured memory that another VM would get, or if a [ChangeMonitor]
     /// might be queued behind its migration, and then miss it.
     private boolean isWorthAProbe(Primitive resource) {
         var activity = builder.of(resource);
         return activity.failed
                 || activity.active.size() > 1
                 || !activity.leftovers.isEmpty()
+                || activity.active.stream()
+                        .anyMatch(it ->
+                                builder.of(it).standby
+                                        && it.attribute(MemoryReport.ATTRIBUTE).isPresent())
                 || ChangeMonitor.isWantedFor(resource)
                 || resource.operations().stream()
                         .anyMatch(it -> it.interval().isRecurring() && it.isEnabled());
