@@ -8,6 +8,7 @@ import io.systole.control.cluster.report.TaskStatus;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.guest.migration.PastMigrations;
 import io.systole.control.guest.migration.PrecheckResult;
+import io.systole.control.guest.network.NetworkMonitor;
 import io.systole.control.guest.replication.CopyRepairer;
 import io.systole.control.guest.replication.GuestFollower;
 import io.systole.control.request.service.ServiceSupervisor;
@@ -18,6 +19,7 @@ import io.systole.host.facts.XenDomainMonitor;
 import io.systole.host.load.LoadReporter;
 import io.systole.host.migration.LocalHypervisor;
 import io.systole.host.migration.MigrationReporter;
+import io.systole.host.precheck.LocalNetworkHost;
 import io.systole.host.precheck.PrecheckRunner;
 import io.systole.host.protocol.RootHelper;
 import io.systole.host.service.LocalServiceHost;
@@ -63,9 +65,15 @@ record HostTasks(
         monitorXenDomains();
         FactReporter facts = reportFacts();
         GuestFollower follower = followGuests(facts);
-        runPrechecks(facts, follower, repairCopies(), reportCapabilities(follower), past);
+        runPrechecks(
+                facts,
+                follower,
+                repairCopies(),
+                reportCapabilities(follower),
+                monitorNetworks(facts),
+                past);
         measureAndBalance(balancer);
-        superviseServices();
+        superviseServices(facts);
         powerOffAfterShutdown();
         publishFailures();
         publishVersion();
@@ -196,26 +204,31 @@ record HostTasks(
         return repairer;
     }
 
-    /// Starts the prechecks, whose report also carries the findings of the two other tasks. After a lost connection the
+    /// Starts the prechecks, whose report also carries the findings of other tasks. After a lost connection the
     /// report is published again, because a restart of Pacemaker loses it.
     private void runPrechecks(
             FactReporter facts,
             GuestFollower follower,
             CopyRepairer repairer,
             CapabilityReporter capabilities,
+            NetworkMonitor networks,
             PastMigrations past) {
         var findings =
                 new PrecheckRunner.FurtherFindings() {
                     @Override
                     public void refresh() {
+                        networks.refresh();
                         capabilities.refresh();
                         inspectGuests(follower, facts);
                     }
 
                     @Override
                     public List<PrecheckResult> latest() {
-                        return Stream.concat(
-                                        follower.findings().stream(), repairer.findings().stream())
+                        return Stream.of(
+                                        follower.findings(),
+                                        repairer.findings(),
+                                        facts.suspicions())
+                                .flatMap(List::stream)
                                 .toList();
                     }
                 };
@@ -262,7 +275,27 @@ record HostTasks(
                 });
     }
 
-    private void superviseServices() {
+    private NetworkMonitor monitorNetworks(FactReporter facts) {
+        String recovery = "The guests' networks are supervised again.";
+        var monitor =
+                new NetworkMonitor(
+                        host,
+                        cluster,
+                        new LocalNetworkHost(tools, helper, cluster::document),
+                        this::snapshot,
+                        it -> facts.suspected("networks", it),
+                        tasks.task("networks", recovery),
+                        log);
+        repeat(
+                "networks",
+                Pause.of(NetworkMonitor.PAUSE),
+                "The guests' networks are not supervised",
+                recovery,
+                monitor::update);
+        return monitor;
+    }
+
+    private void superviseServices(FactReporter facts) {
         String recovery = "The services are checked again.";
         var supervisor =
                 new ServiceSupervisor(
@@ -275,10 +308,13 @@ record HostTasks(
                         log);
         repeat(
                 "services",
-                Pause.of(ServiceSupervisor.PAUSE),
+                () -> Thread.sleep(supervisor.pause()),
                 "The services are not checked",
                 recovery,
-                supervisor::update);
+                () -> {
+                    supervisor.update();
+                    facts.suspected("services", supervisor.defects());
+                });
     }
 
     private void powerOffAfterShutdown() {

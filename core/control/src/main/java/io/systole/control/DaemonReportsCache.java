@@ -7,6 +7,7 @@ import io.systole.control.cluster.report.DaemonReports;
 import io.systole.control.cluster.report.ReportAttributes;
 import io.systole.control.cluster.report.Reported;
 import io.systole.control.cluster.report.RunCommandState;
+import io.systole.control.cluster.report.ServiceReport;
 import io.systole.control.cluster.report.TaskFailure;
 import io.systole.control.cluster.workflow.MaintenanceRun;
 import io.systole.control.cluster.workflow.RunOptions;
@@ -26,6 +27,9 @@ public final class DaemonReportsCache {
 
     /// The lifetime while a host is lost or reboots. A fencing may fail, or a new boot be reported, without a change of the CIB.
     private static final Duration WAITING_LIFETIME = Duration.ofSeconds(2);
+
+    /// The lifetime while a migration is watched, for whose end commands wait.
+    private static final Duration WATCH_LIFETIME = Duration.ofMillis(500);
 
     /// The facts of a CIB that the cache depends on. When one changes, the cached reports are dropped.
     ///
@@ -65,6 +69,9 @@ public final class DaemonReportsCache {
     private Circumstances circumstances = new Circumstances(List.of(), false, false);
     private Instant queriedAt = Instant.EPOCH;
 
+    /// The keys of the finished arrivals in `seen`. Each new one may be watched.
+    private List<String> arrivals = List.of();
+
     /// When the costly reports were last queried, too: the votes and the fencing history.
     private Instant allQueriedAt = Instant.EPOCH;
 
@@ -92,14 +99,29 @@ public final class DaemonReportsCache {
     public synchronized DaemonReports of(
             Cluster cluster, Instant now, Supplier<DaemonReports> ofHosts) {
         Element document = cluster.document();
+        boolean hasNewArrival = false;
         if (document != seen) {
+            List<String> former = arrivals;
+            arrivals =
+                    document.children("status")
+                            .flatMap(Element::selfAndDescendants)
+                            .filter(it -> it.attribute("operation", "").equals("migrate_from"))
+                            .map(it -> it.attribute("transition-magic", ""))
+                            .filter(it -> it.startsWith("0:"))
+                            .toList();
+            hasNewArrival = !former.containsAll(arrivals);
             var present = Circumstances.of(document);
             if (!present.equals(circumstances)) clear();
             circumstances = present;
             seen = document;
         }
-        if (!isOlder(queriedAt, circumstances.isWaiting ? WAITING_LIFETIME : IDLE_LIFETIME, now))
-            return reports;
+        if (!hasNewArrival
+                && !isOlder(
+                        queriedAt,
+                        ServiceReport.isAnyWatching(reports.attributes())
+                                ? WATCH_LIFETIME
+                                : circumstances.isWaiting ? WAITING_LIFETIME : IDLE_LIFETIME,
+                        now)) return reports;
         boolean wasCleared = queriedAt.equals(Instant.EPOCH);
         boolean queriesAll = circumstances.isWaiting || isOlder(allQueriedAt, COSTLY_LIFETIME, now);
         boolean areVotesSteady = reports.votes().filter(Votes::areAllFromMembers).isPresent();

@@ -14,6 +14,7 @@ public enum Behavior {
     MATCH_MIGRATION_HALVES,
     /// No VM migrates to a host that reports a missing definition, disk or bridge. For a start such a host comes last.
     /// No VM starts from a definition that is known to be outdated, or without its saved TPM.
+    /// A host that lacks a VM's network, or on which a service has failed with its migration, is avoided too, and a VM that is cut off leaves it.
     AVOID_UNFIT_HOSTS,
     /// A VM that a hypervisor reports as running is not started elsewhere. No VM migrates to a host with a stray guest of that
     /// VM.
@@ -81,6 +82,9 @@ public enum Behavior {
     KEEP_LAST_COPY,
     /// A resource whose start waits for an unmount, such as an NFS server that moves, is stopped only after that.
     UNMOUNT_FIRST,
+
+    /// VMs that a colocation keeps apart don't migrate at the same time.
+    MIGRATE_REPLICAS_IN_TURN,
     /// Where no capacities are declared, a VM goes to a host on which it fits by the hosts' reports (`memory-overcommit`).
     /// A migration that still does not fit is held, unless that raises the cost of the plan.
     COUNT_MEASURED_MEMORY,

@@ -40,6 +40,7 @@ import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.precedence.DisplacedStops;
 import io.systole.scheduler.precedence.MigrationPriority;
 import io.systole.scheduler.precedence.PromotableStopsLast;
+import io.systole.scheduler.precedence.ReplicasInTurn;
 import io.systole.scheduler.precedence.UnmountsFirst;
 import io.systole.scheduler.preference.Preferences;
 import io.systole.scheduler.probe.ProbeScope;
@@ -183,7 +184,7 @@ public final class Scheduler {
         if (inventory.policy().has(Behavior.AWAIT_SERVICE_IN_BACKGROUND))
             AwaitedServices.markStarts(chosen);
         if (inventory.policy().has(Behavior.MIGRATE_BY_PRIORITY))
-            chosen = MigrationPriority.sort(chosen, constraints);
+            chosen = MigrationPriority.sort(chosen, situation, constraints);
         ActionPlan plan = planning.draft().freeze(chosen);
         return new CandidatePlan(
                 new ImpactAnalysis(situation, constraints, drift, planning.assignment(), plan));
@@ -220,6 +221,8 @@ public final class Scheduler {
             plan = PromotableStopsLast.order(plan, situation, analysis::hasOwnCause);
         if (input.policy().has(Behavior.UNMOUNT_FIRST) && constraints.ticketEffects().isEmpty())
             plan = UnmountsFirst.order(plan, situation, analysis::hasOwnCause);
+        if (input.policy().has(Behavior.MIGRATE_REPLICAS_IN_TURN))
+            plan = ReplicasInTurn.order(plan, situation, constraints);
         return plan;
     }
 

@@ -384,4 +384,8 @@ final class SimulatedAgents {
         """
                 .formatted(resource, disk(resource));
     }
+
+    void afterScript(SimulatedHost.Call running, Runnable end) {
+        services.awaitWitness(running, end);
+    }
 }

@@ -7,6 +7,11 @@ import io.systole.control.cluster.report.ServiceReport;
 import io.systole.control.cluster.report.TaskStatus;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.ServiceCheck;
+import io.systole.control.guest.migration.PrecheckResult;
+import io.systole.control.guest.network.NetworkHost;
+import io.systole.control.guest.network.NetworkMonitor;
+import io.systole.control.guest.network.NetworkProbe;
+import io.systole.control.guest.network.NetworkReport;
 import io.systole.control.request.service.GuestCondition;
 import io.systole.control.request.service.ServiceHost;
 import io.systole.control.request.service.ServiceSupervisor;
@@ -22,9 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the real [ServiceSupervisor] on each simulated host, and injects what makes a check fail although its guest is well.
+/// Runs the real [ServiceSupervisor] and [NetworkMonitor] on each simulated host, and injects what makes a check fail although its guest is well.
 public final class SimulatedChecks {
     private static final TaskStatus UNREAD =
             new TaskStatus() {
@@ -45,6 +51,7 @@ public final class SimulatedChecks {
     private final Map<String, Instant> suspendedUntil = new HashMap<>();
     private final Map<String, List<String>> needs = new HashMap<>();
     private @Nullable Element configuration;
+    private @Nullable Snapshot latest;
     private boolean isNeeded;
     private boolean isTicking;
 
@@ -63,15 +70,53 @@ public final class SimulatedChecks {
         Element present = document.child("configuration").orElse(document);
         if (present != configuration) isNeeded = ServiceSupervisor.isNeeded(document);
         configuration = present;
-        if (!isNeeded || isTicking) return;
+        if (!(isNeeded || cluster.network().isTested()) || isTicking) return;
         isTicking = true;
         time.after(ServiceSupervisor.PAUSE, this::tick);
     }
 
+    private List<Daemon> working() {
+        return cluster.hosts().stream()
+                .filter(it ->
+                        it.isUp() && !cluster.isRemote(it.name()) && !lasts(hungUntil, it.name()))
+                .map(this::daemon)
+                .toList();
+    }
+
+    /// Real hosts test at the same time, so here each has a second turn.
+    void testNetworks() {
+        if (!cluster.network().isTested()) return;
+        for (int turn = 0; turn < 2; turn++) working().forEach(it -> it.network.monitor.refresh());
+        notice(cluster.document());
+    }
+
+    /// Returns what the host has found against the VM's network and service.
+    Stream<PrecheckResult> findings(String vm, NodeName host) {
+        return Stream.ofNullable(daemons.get(host))
+                .flatMap(it ->
+                        Stream.concat(
+                                it.network.findings.stream(), it.supervisor.defects().stream()))
+                .filter(it -> it.resource().equals(vm));
+    }
+
+    /// The hosts share it, so that the CIB is parsed once.
+    private Snapshot snapshot() {
+        if (latest == null
+                || latest.document() != cluster.document()
+                || !latest.now().equals(time.now()))
+            latest =
+                    new Snapshot(
+                            cluster.document(), time.now(), it -> it.orElse(Policy.CONTINUITY));
+        return latest;
+    }
+
     private void tick() {
-        for (SimulatedHost host : cluster.hosts())
-            if (host.isUp() && !cluster.isRemote(host.name()) && !lasts(hungUntil, host.name()))
-                daemon(host).supervisor.update();
+        for (Daemon it : working()) {
+            List<PrecheckResult> former = it.supervisor.defects();
+            it.supervisor.update();
+            if (!former.equals(it.supervisor.defects())) cluster.facts().wake();
+            if (cluster.network().isTested()) it.network.monitor.update();
+        }
         isTicking = false;
         notice(cluster.document());
     }
@@ -111,6 +156,7 @@ public final class SimulatedChecks {
 
     public void restartDaemon(NodeName host) {
         daemons.remove(host);
+        cluster.facts().wake();
     }
 
     /// Whether a client gets an answer.
@@ -130,9 +176,59 @@ public final class SimulatedChecks {
                 && !lasts(suspendedUntil, vm);
     }
 
+    private final class NetworkTask implements NetworkHost {
+        final NetworkMonitor monitor;
+        private final NodeName self;
+        List<PrecheckResult> findings = List.of();
+        private NetworkReport report = NetworkReport.EMPTY;
+
+        NetworkTask(NodeName self) {
+            this.self = self;
+            monitor =
+                    new NetworkMonitor(
+                            self,
+                            cluster,
+                            this,
+                            SimulatedChecks.this::snapshot,
+                            this::found,
+                            UNREAD,
+                            /* log= */ _ -> {});
+        }
+
+        private void found(List<PrecheckResult> latest) {
+            if (!latest.equals(findings)) cluster.facts().wake();
+            findings = latest;
+        }
+
+        @Override
+        public List<NetworkProbe> probe(List<NodeName> peers, boolean isFresh) {
+            return List.of(
+                    cluster.network()
+                            .probe(
+                                    self,
+                                    peers.stream()
+                                            .filter(it ->
+                                                    cluster.host(it).isUp()
+                                                            && !lasts(hungUntil, it))));
+        }
+
+        @Override
+        public Map<NodeName, NetworkReport> reports() {
+            var reports = new LinkedHashMap<NodeName, NetworkReport>();
+            daemons.forEach((host, it) -> reports.put(host, it.network.report));
+            return reports;
+        }
+
+        @Override
+        public void publish(NetworkReport next) {
+            report = NetworkReport.TYPE.parser().apply(self, next.format()).orElseThrow();
+        }
+    }
+
     private final class Daemon implements ServiceHost {
         final int boot;
         final ServiceSupervisor supervisor;
+        final NetworkTask network;
         private final SimulatedHost host;
         ServiceReport report = ServiceReport.EMPTY;
         private Optional<Instant> listensSince = Optional.empty();
@@ -140,16 +236,13 @@ public final class SimulatedChecks {
         Daemon(SimulatedHost host) {
             this.host = host;
             boot = host.boots();
+            network = new NetworkTask(host.name());
             supervisor =
                     new ServiceSupervisor(
                             host.name(),
                             cluster,
                             this,
-                            () ->
-                                    new Snapshot(
-                                            cluster.document(),
-                                            time.now(),
-                                            it -> it.orElse(Policy.CONTINUITY)),
+                            SimulatedChecks.this::snapshot,
                             cluster::reports,
                             UNREAD,
                             /* log= */ _ -> {});
@@ -163,6 +256,7 @@ public final class SimulatedChecks {
         @Override
         public Pending<CheckResult> attempt(String vm, String spec) {
             if (lasts(cutUntil, new Way(host.name(), vm))
+                    || (!spec.startsWith("agent") && !cluster.network().reaches(host.name(), vm))
                     || lasts(suspendedUntil, vm)
                     || cluster.services().hasPanicked(vm))
                 return after(

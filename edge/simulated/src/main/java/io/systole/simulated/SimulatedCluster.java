@@ -21,6 +21,7 @@ import io.systole.control.cluster.report.Reported;
 import io.systole.control.cluster.report.RunCommandState;
 import io.systole.control.cluster.report.ServiceReport;
 import io.systole.control.cluster.workflow.ShutdownSteps;
+import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// A simulated Pacemaker cluster in one process, used by `systole dev` and by tests. Simulated time passes only in [#runTo] and
 /// [#step].
@@ -90,6 +92,7 @@ public final class SimulatedCluster implements Cluster {
     private final SimulatedLoad load = new SimulatedLoad(this);
     private final SimulatedServices services;
     private final SimulatedChecks checks;
+    private final SimulatedNetwork network = new SimulatedNetwork(this);
     private final SimulatedStorage storage;
 
     /// Creates a cluster with all hosts off.
@@ -253,6 +256,10 @@ public final class SimulatedCluster implements Cluster {
         return checks;
     }
 
+    public SimulatedNetwork network() {
+        return network;
+    }
+
     public SimulatedStorage storage() {
         return storage;
     }
@@ -374,12 +381,18 @@ public final class SimulatedCluster implements Cluster {
 
     @Override
     public HostPrechecks prechecks() {
-        return daemons.map(it -> it.prechecks(resources.vms())).orElse(HostPrechecks.NONE);
+        return daemons.map(it -> it.prechecks(resources.vms(), this::precheck))
+                .orElse(HostPrechecks.NONE);
     }
 
     @Override
     public DaemonReports reports() {
         return DaemonReportsCache.uncached(this, reportAttributes(), /* failures= */ List.of());
+    }
+
+    List<PrecheckResult> precheck(String vm, NodeName host) {
+        return Stream.concat(agents.precheck(vm, host).stream(), checks.findings(vm, host))
+                .toList();
     }
 
     public ReportAttributes reportAttributes() {
@@ -397,6 +410,7 @@ public final class SimulatedCluster implements Cluster {
 
     @Override
     public void repeatPrechecks() {
+        checks.testNetworks();
         facts.scanNow();
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -112,21 +113,24 @@ final class SimulatedDaemons {
         return supervisor;
     }
 
-    HostPrechecks prechecks(List<String> vms) {
+    HostPrechecks prechecks(
+            List<String> vms, BiFunction<String, NodeName, List<PrecheckResult>> precheck) {
         var results = new LinkedHashMap<NodeName, List<PrecheckResult>>();
         var boots = new TreeMap<String, String>();
         for (SimulatedHost host : hosts) {
             if (!host.isUp()) continue;
             boots.put(host.name().value(), Integer.toString(host.boots()));
             List<PrecheckResult> found =
-                    vms.stream().flatMap(vm -> agents.precheck(vm, host.name()).stream()).toList();
+                    vms.stream().flatMap(vm -> precheck.apply(vm, host.name()).stream()).toList();
             if (!found.isEmpty()) results.put(host.name(), found);
         }
         return new HostPrechecks(
                 PrecheckPolicy.problems(results, document.get()),
                 boots,
                 /* schedulers= */ List.of(),
-                /* missed= */ List.of(),
+                results.entrySet().stream()
+                        .flatMap(it -> PrecheckPolicy.missed(it.getKey(), it.getValue()).stream())
+                        .toList(),
                 /* autostarts= */ List.of(),
                 VmFindings.reported(results, document.get()),
                 /* migrationMillis= */ Map.of());

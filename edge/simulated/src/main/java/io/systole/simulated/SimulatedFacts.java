@@ -3,12 +3,12 @@ package io.systole.simulated;
 import io.systole.cib.status.HostFact;
 import io.systole.cib.status.HostFact.DomainState;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.PublishedFacts;
 import io.systole.control.cluster.report.MigrationProblem;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.guest.facts.DomainStateFinder;
 import io.systole.control.guest.facts.GuestName;
 import io.systole.control.guest.facts.JobFinder;
-import io.systole.control.guest.facts.PublishedFacts;
 import io.systole.control.guest.facts.StrayFinder;
 import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.model.NodeName;
@@ -132,7 +132,7 @@ public final class SimulatedFacts {
         var findings = new ArrayList<PrecheckResult>();
         var states = new LinkedHashMap<String, DomainState>();
         for (String vm : cluster.resources().vms()) {
-            List<PrecheckResult> results = agents.precheck(vm, host);
+            List<PrecheckResult> results = cluster.precheck(vm, host);
             findings.addAll(results);
             for (PrecheckResult result : results)
                 if (result instanceof PrecheckResult.Lacks(_, var kind, var subject))

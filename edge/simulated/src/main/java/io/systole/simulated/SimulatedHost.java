@@ -219,9 +219,13 @@ public final class SimulatedHost {
                     waiting.forEach(Runnable::run);
                 };
         endings.put(running, new Running(fault, end));
-        time.after(
-                isKilled ? call.timeout() : length,
-                () -> end.accept(() -> isKilled ? killed(running) : ended(running, fault)));
+        if (isKilled) time.after(call.timeout(), () -> end.accept(() -> killed(running)));
+        else
+            time.after(
+                    length,
+                    () ->
+                            agents.afterScript(
+                                    running, () -> end.accept(() -> ended(running, fault))));
     }
 
     Optional<Call> outgoingMigration(String resource) {

@@ -3,9 +3,12 @@ package io.systole.simulated;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.FailedCheck.Occasion;
+import io.systole.control.cluster.report.ArrivalWatch;
+import io.systole.control.cluster.report.ServiceReport;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.cluster.workflow.FailedCheckNotes;
+import io.systole.model.GuestCapability;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -167,8 +170,24 @@ public final class SimulatedServices {
         arrived.add(vm);
     }
 
-    /// Returns how long the script makes the agent wait. Like the real script, it leaves a third of the operation's timeout
-    /// unused, but at most 30 s.
+    /// Ends an operation, but a `migrate_from` only when its source no longer holds it.
+    void awaitWitness(SimulatedHost.Call running, Runnable end) {
+        AgentCall call = running.call();
+        boolean isHeld =
+                call.is(Task.MIGRATE_FROM)
+                        && call.hasScript()
+                        && !call.lacks(GuestCapability.CHECKED_ARRIVAL)
+                        && time.now()
+                                .isBefore(
+                                        running.began()
+                                                .plus(limited(ArrivalWatch.LONGEST_HOLD, call)))
+                        && ServiceReport.holdArrival(
+                                cluster.checks().reports().values(), call.resource(), time.now());
+        if (isHeld) time.after(Duration.ofSeconds(1), () -> awaitWitness(running, end));
+        else end.run();
+    }
+
+    /// Returns how long the script makes the agent wait.
     Duration delay(AgentCall call) {
         Optional<CheckSettings> check = configuredCheck(call);
         if (check.isEmpty() || call.waitsInBackground()) return Duration.ZERO;
@@ -178,6 +197,11 @@ public final class SimulatedServices {
         else if ((call.is(Task.MIGRATE_FROM) || call.recurs())
                 && arrived.contains(call.resource())
                 && !isUp(call.resource())) wanted = REPETITION;
+        return limited(wanted, call);
+    }
+
+    /// The script leaves a third of the operation's timeout unused, but at most 30 s.
+    private static Duration limited(Duration wanted, AgentCall call) {
         return Duration.ofMillis(
                 Math.min(
                         wanted.toMillis(),

@@ -7,7 +7,7 @@ import io.systole.cib.status.HostFact;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import io.systole.control.guest.facts.PublishedFacts;
+import io.systole.control.cluster.edit.PublishedFacts;
 import io.systole.control.past.history.CibUpdate;
 import io.systole.control.past.history.ClusterHistory;
 import io.systole.control.past.history.HistoryBuilder;

@@ -35,12 +35,13 @@ class LayersTest {
     }
 
     @Test
-    void nativeCodeIsCalledInThreePackagesOnly() {
+    void nativeCodeIsCalledInFourPackagesOnly() {
         ArchRuleDefinition.noClasses()
                 .that()
                 .resideOutsideOfPackages(
                         ROOT + ".pacemaker.libqb..",
                         ROOT + ".pacemaker.libbz2..",
+                        ROOT + ".host.network..",
                         ROOT + ".operator.signin..")
                 .should()
                 .dependOnClassesThat()

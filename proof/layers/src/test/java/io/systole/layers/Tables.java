@@ -68,12 +68,12 @@ final class Tables {
                     remote       | inventory situation placement plan planning
                     fencing      | inventory migrationhistory situation placement plan planning notification
                     dependency   | inventory situation drift constraint placement need plan planning
-                    precedence   | inventory situation constraint placement need plan planning migrationhistory
+                    precedence   | inventory situation constraint placement need plan planning migrationhistory hostfact
                     ordering     | inventory situation constraint placement need plan planning notification precedence
                     graph        | inventory transfer migrationhistory situation placement plan
                     outage       | inventory transfer migrationhistory hostfact situation drift constraint placement need plan capacity
                     replanning   | inventory migrationhistory hostfact situation constraint placement need outage
-                    recovery     | inventory transfer migrationhistory service situation constraint placement need plan precedence outage replanning storage
+                    recovery     | inventory transfer migrationhistory service situation constraint placement need plan precedence outage replanning storage hostfact
                     ban          | inventory hostfact situation constraint placement need plan outage replanning
                     hold         | inventory transfer migrationhistory situation constraint placement need plan outage replanning ban storage
                     candidate    | inventory transfer migrationhistory hostfact situation constraint placement need plan outage replanning hold
@@ -119,37 +119,38 @@ final class Tables {
                     Table.of(
                             "control",
                             """
-                                    cluster.secret    |
-                                    cluster.quorum    |
-                                    cluster.edit      | cluster.secret
-                                    cluster.report    | cluster.quorum cluster.edit
-                                    cluster.view      | cluster.quorum cluster.edit cluster.report
-                                    cluster.workflow  | cluster.secret cluster.quorum cluster.edit cluster.report cluster.view
-                                    cluster.access    | cluster.edit
-                                    cluster.load      | cluster.edit cluster.report cluster.view
-                                    guest.definition  |
-                                    .                 | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow guest.definition
-                                    guest.xen         | cluster.edit cluster.report cluster.view
-                                    guest.migration   | cluster.edit cluster.report cluster.view
-                                    guest.facts       | cluster.edit cluster.report cluster.view guest.definition guest.migration
-                                    guest.replication | cluster.edit cluster.report guest.definition . guest.migration guest.facts
-                                    guest.vm          | cluster.edit cluster.report cluster.view guest.definition guest.migration
-                                    past.trace        | cluster.edit cluster.report guest.facts
-                                    past.history      | cluster.secret cluster.edit cluster.report cluster.view cluster.workflow guest.facts past.trace
-                                    past.comparison   |
-                                    past.review       | cluster.edit cluster.view past.trace past.history
-                                    assessment.why    | cluster.report cluster.view
-                                    assessment.status | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow .
-                                    assessment.risk   | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow cluster.load guest.definition . guest.migration assessment.status
-                                    request.change    | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow guest.definition guest.migration guest.vm assessment.why assessment.risk
-                                    request.plan      | cluster.edit cluster.view cluster.workflow request.change
-                                    request.execution | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow . past.history assessment.risk request.change request.plan
-                                    request.lifecycle | cluster.edit cluster.report cluster.view guest.definition . guest.migration guest.vm past.history request.change request.execution
-                                    request.balance   | cluster.edit cluster.report cluster.view cluster.workflow cluster.load assessment.risk request.change
-                                    request.service   | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow . request.change
+                            cluster.secret    |
+                            cluster.quorum    |
+                            cluster.edit      | cluster.secret
+                            cluster.report    | cluster.quorum cluster.edit
+                            cluster.view      | cluster.quorum cluster.edit cluster.report
+                            cluster.workflow  | cluster.secret cluster.quorum cluster.edit cluster.report cluster.view
+                            cluster.access    | cluster.edit
+                            cluster.load      | cluster.edit cluster.report cluster.view
+                            guest.definition  |
+                            .                 | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow guest.definition
+                            guest.xen         | cluster.edit cluster.report cluster.view
+                            guest.migration   | cluster.edit cluster.report cluster.view
+                            guest.facts       | cluster.edit cluster.report cluster.view guest.definition guest.migration
+                            guest.replication | cluster.edit cluster.report guest.definition . guest.migration guest.facts
+                            guest.network     | cluster.edit cluster.report cluster.view . guest.migration
+                            guest.vm          | cluster.edit cluster.report cluster.view guest.definition guest.migration
+                            past.trace        | cluster.edit cluster.report guest.facts
+                            past.history      | cluster.secret cluster.edit cluster.report cluster.view cluster.workflow guest.facts past.trace
+                            past.comparison   |
+                            past.review       | cluster.edit cluster.view past.trace past.history
+                            assessment.why    | cluster.report cluster.view
+                            assessment.status | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow .
+                            assessment.risk   | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow cluster.load guest.definition . guest.migration assessment.status
+                            request.change    | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow guest.definition guest.migration guest.vm assessment.why assessment.risk
+                            request.plan      | cluster.edit cluster.view cluster.workflow request.change
+                            request.execution | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow . past.history assessment.risk request.change request.plan
+                            request.lifecycle | cluster.edit cluster.report cluster.view guest.definition . guest.migration guest.vm past.history request.change request.execution
+                            request.balance   | cluster.edit cluster.report cluster.view cluster.workflow cluster.load assessment.risk request.change
+                            request.service   | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow . guest.migration request.change
                             text.format       | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow assessment.why assessment.status
-                                    text.preview      | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow guest.migration assessment.status assessment.risk request.change request.plan request.balance text.format
-                                    text.output       | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow cluster.load . past.history assessment.why assessment.status assessment.risk request.change request.execution text.format
+                            text.preview      | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow guest.migration assessment.status assessment.risk request.change request.plan request.balance text.format
+                            text.output       | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow cluster.load . past.history assessment.why assessment.status assessment.risk request.change request.execution text.format
                             """),
                     Table.of(
                             "pacemaker",
@@ -167,19 +168,20 @@ final class Tables {
                     Table.of(
                             "host",
                             """
-                                    files      |
-                                    protocol   |
-                                    ssh        |
-                                    check      | files
+                            files      |
+                            protocol   |
+                            ssh        |
+                            check      | files
                             driver     | files protocol check
-                                    state      | files
-                                    helper     | files protocol ssh check driver state
+                            state      | files
+                            network    | files
+                            helper     | files protocol ssh check driver state network
                             service    | files protocol check
-                                    facts      | protocol
-                                    definition | protocol
-                                    precheck   | protocol facts
-                                    load       | protocol
-                                    migration  | protocol
+                            facts      | protocol
+                            definition | protocol
+                            precheck   | protocol facts
+                            load       | protocol
+                            migration  | protocol
                             """),
                     Table.of(
                             "http",
@@ -234,7 +236,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . transfer migrationhistory hostfact service observe verification explain outage storage
                     simulator  | . remedy audit
-                    control    | cluster.secret cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow cluster.access cluster.load guest.definition . guest.xen guest.migration guest.facts guest.replication guest.vm past.trace past.history past.comparison past.review assessment.why assessment.status assessment.risk request.change request.plan request.execution request.lifecycle request.balance request.service text.format text.preview text.output
+                    control    | cluster.secret cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow cluster.access cluster.load guest.definition . guest.xen guest.migration guest.facts guest.replication guest.network guest.vm past.trace past.history past.comparison past.review assessment.why assessment.status assessment.risk request.change request.plan request.execution request.lifecycle request.balance request.service text.format text.preview text.output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch live journal
                     host       | files protocol ssh check helper service facts definition precheck load migration

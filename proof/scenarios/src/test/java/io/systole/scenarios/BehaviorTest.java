@@ -31,6 +31,7 @@ class BehaviorTest {
             case AWAIT_STORAGE -> "storage-that-answers-on-no-host-is-waited-for";
             case KEEP_LAST_COPY -> "the-only-current-copy-stays-on-its-drained-host";
             case UNMOUNT_FIRST -> "an-nfs-server-stops-after-its-next-host-has-unmounted";
+            case MIGRATE_REPLICAS_IN_TURN -> "vms-that-are-kept-apart-migrate-in-turn";
             case COUNT_MEASURED_MEMORY -> "a-drain-finds-the-only-way-in-which-the-vms-fit";
             case PREFER_FINISHED_HOSTS -> "a-maintenance-run-prefers-a-finished-host";
             case AWAIT_DISK_JOBS -> "a-drain-waits-for-a-backup";

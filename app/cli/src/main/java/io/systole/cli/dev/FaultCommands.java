@@ -11,8 +11,10 @@ import io.systole.simulated.Fault;
 import io.systole.simulated.Fault.Done;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
+import io.systole.simulated.SimulatedNetwork;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -24,6 +26,7 @@ final class FaultCommands {
                     "kill HOST            a host breaks down",
                     "revive HOST          a broken host is repaired and boots",
                     "kill-controller HOST Pacemaker's controller there dies and starts again",
+                    "port HOST no-carrier|silent|host-only|up  its switch port for the guests' network fails, or works",
                     "stall-storage RESOURCE [SECONDS]  it hangs on all hosts, with what uses it (180)",
                     "resync RESOURCE HOST [SECONDS]  its copy of DRBD there is behind (180)",
                     "fail RESOURCE        a resource dies where it runs",
@@ -70,6 +73,13 @@ final class FaultCommands {
         return Optional.ofNullable(
                 switch (words.getFirst()) {
                     case "kill" -> kill(host(1));
+                    case "port" ->
+                            port(
+                                    host(1),
+                                    name(
+                                            2,
+                                            "state",
+                                            List.of("no-carrier", "silent", "host-only", "up")));
                     case "revive" -> revive(host(1));
                     case "kill-controller" -> killController(host(1));
                     case "stall-storage" -> stallStorage(resource(), seconds(2));
@@ -192,6 +202,15 @@ final class FaultCommands {
         if (!cluster.host(host).isUp()) return host + " is down already.";
         cluster.membership().breakDown(host);
         return host + " has broken down, with everything on it.";
+    }
+
+    private String port(NodeName host, String state) {
+        cluster.network()
+                .set(
+                        host,
+                        SimulatedNetwork.Port.valueOf(
+                                state.toUpperCase(Locale.ROOT).replace('-', '_')));
+        return "The port of %s is now: %s.".formatted(host, state);
     }
 
     private String revive(NodeName host) {

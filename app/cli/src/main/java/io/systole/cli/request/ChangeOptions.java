@@ -41,7 +41,7 @@ public final class ChangeOptions {
     public ChangeOptions withForce(Options options) {
         return withForce(
                 options,
-                "Migrate even if the target lacks the current definition, a disk, a bridge, memory, a compatible processor or the machine type, or can't restore the guest's state, and despite snapshots, backups and block jobs. Also continue if a VM loses its TPM state or UEFI variables, or can't start again because its definition names an outdated disk.");
+                "Migrate even if the target lacks the current definition, a disk, a bridge, the VM's network, memory, a compatible processor or the machine type, or can't restore the guest's state, and despite services that earlier migrations have broken, snapshots, backups and block jobs. Also continue if a VM loses its TPM state or UEFI variables, or can't start again because its definition names an outdated disk.");
     }
 
     /// Adds `--force` for commands that stop or start a VM.

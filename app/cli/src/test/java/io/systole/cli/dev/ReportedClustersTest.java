@@ -407,4 +407,33 @@ class ReportedClustersTest {
                 "because the monitor of db-port on n1 failed", "db is the container of db-port");
         assertFalse(out.toString().contains("is kept"), out::toString);
     }
+
+    @Test
+    void aDrainStopsAtTheFirstBrokenServices() {
+        dev(
+                "no-network-on-target",
+                "lose-service db",
+                "lose-service web",
+                "lose-service mail",
+                "lose-service wiki",
+                "lose-service files",
+                "lose-service shop",
+                "drain n1",
+                "status");
+        assertShown(
+                "n1 can NOT be emptied",
+                "The migration to n2 has broken the service of db and web, so",
+                "The way back: `systole undrain n1`");
+        assertFalse(out.toString().contains("may be shut down"), out::toString);
+    }
+
+    @Test
+    void noReplicaMigratesToShareAnotherHost() {
+        dev("galera", "drain n1 --plan", "why-not gal3 n2", "drain n1", "status");
+        assertShown(
+                "gal3 then shares n3 with gal1",
+                "gal3 should not run where gal2 does",
+                "shares n3 with gal1, against");
+        assertFalse(Output.shows(out.toString(), "gal3 migrates"), out::toString);
+    }
 }

@@ -38,15 +38,6 @@ class RegularCheckTest extends SimulatedCommands {
     private static final String APP = "domU2";
     private static final Duration LONG = Duration.ofMinutes(10);
 
-    private void expect(int exitCode, String command, String text) {
-        assertEquals(exitCode, type(command), () -> command + "\n" + out + err);
-        assertTrue(Output.shows(out + err, text), () -> out + err);
-    }
-
-    private void pass(long seconds) {
-        cluster.runTo(cluster.now().plusSeconds(seconds));
-    }
-
     private int boots(String vm) {
         return cluster.running().counters(vm, cluster.now()).starts();
     }

@@ -113,6 +113,17 @@ abstract class SimulatedCommands {
         return exitCode;
     }
 
+    void expect(int exitCode, String command, String... texts) {
+        assertEquals(exitCode, type(command), () -> command + "\n" + out + err);
+
+        for (String text : texts)
+            assertTrue(Output.shows(out + err, text), () -> text + " should be in:\n" + out + err);
+    }
+
+    void pass(long seconds) {
+        cluster.runTo(cluster.now().plusSeconds(seconds));
+    }
+
     void assertReported(String part) {
         assertTrue(Output.shows(out, part), () -> "'" + part + "' should be in:\n" + out + err);
     }

@@ -93,6 +93,15 @@ public record FailedCheck(
                         mask.apply(hasRun ? output : output.substring(NOT_CHECKED.length()))));
     }
 
+    public boolean isCutOff() {
+        return occasion == Occasion.OUTSIDE;
+    }
+
+    /// Whether the service has failed with a migration, so that the target is suspected.
+    public boolean blamesHost() {
+        return occasion == Occasion.MIGRATION && hasRun;
+    }
+
     /// Returns the value of the meta-attribute.
     public String format() {
         return "%d %s %s %s %s"

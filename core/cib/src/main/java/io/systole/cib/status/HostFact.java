@@ -49,6 +49,18 @@ public sealed interface HostFact {
                         "it has just booted, and is yet to be compared with the processor %s"
                                 .formatted(where);
                 case MACHINE_TYPE -> "QEMU %s lacks its machine type %s".formatted(where, subject);
+                case UPLINK_LOST -> "its %s has no uplink %s".formatted(subject, where);
+                case NETWORK_SILENT ->
+                        "test frames on its %s get no answer %s".formatted(subject, where);
+                case SERVICE_UNREACHED ->
+                        "its service is no longer reached %s (%s)".formatted(where, subject);
+                case SERVICE_BROKEN ->
+                        "the service of %s failed on its arrival %s".formatted(subject, where);
+                case MIGRATIONS_STOPPED ->
+                        "all migrations are stopped, because services failed on their arrival on "
+                                + subject;
+                case ONCE_CUT_OFF ->
+                        "it lost its network %s, and returns only on request".formatted(where);
                 case STATE_UNAVAILABLE ->
                         "its TPM state or UEFI variables can't be restored %s (%s)"
                                 .formatted(where, subject);
@@ -76,7 +88,25 @@ public sealed interface HostFact {
         MACHINE_TYPE,
 
         /// The host lacks something that others have, and the guest has booted only just now.
-        NOT_COMPARED;
+        NOT_COMPARED,
+        UPLINK_LOST,
+        /// The host is not connected to the VM's host, or to any other, by a network of the VM.
+        NETWORK_SILENT,
+        /// The VM's check has passed on this host before, and now fails only here.
+        SERVICE_UNREACHED,
+        /// The scheduler derives this defect and the next two from the notes about the VMs.
+        SERVICE_BROKEN,
+        MIGRATIONS_STOPPED,
+        ONCE_CUT_OFF;
+
+        /// Whether the guest would run, but might not serve. That prevents only voluntary migrations.
+        public boolean isSuspicion() {
+            return compareTo(UPLINK_LOST) >= 0;
+        }
+
+        public boolean isOfNetwork() {
+            return this == UPLINK_LOST || this == NETWORK_SILENT;
+        }
 
         /// Whether the defect is one of the [IncompatibleHosts]: it concerns the running guest, and a new one may start on the host.
         public boolean endsWithBoot() {

@@ -114,6 +114,7 @@ final class ClusterOptionValidator {
                 "custom");
         oneOf("scheduling-policy", "pacemaker", "continuity");
         oneOf("balance", "off", "auto");
+        TYPES.put("network-test", new Type.Bool());
         TYPES.put("start-limit", new Type.Count());
         TYPES.put(MemoryAttributes.OVERCOMMIT, new Type.Factor());
         TYPES.put("balance-cpu", new Type.Percent());

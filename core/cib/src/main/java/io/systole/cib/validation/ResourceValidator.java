@@ -57,6 +57,7 @@ final class ResourceValidator {
                     "on-drain",
                     "on-move",
                     "on-preference",
+                    "on-network-loss",
                     "on-change",
                     "monitor-retries",
                     "migration-attempts",
@@ -279,6 +280,12 @@ final class ResourceValidator {
                             Severity.WARNING,
                             setting.called("value of " + name),
                             ON_CHANGE,
+                            IGNORED);
+            case "on-network-loss" ->
+                    problems.oneOf(
+                            Severity.WARNING,
+                            setting.called(name + " policy"),
+                            AllowedValues.of("migrate", "ignore"),
                             IGNORED);
             case "on-preference" ->
                     problems.oneOf(

@@ -100,8 +100,8 @@ final class MemoryPreference {
         return chosen;
     }
 
-    private boolean fits(List<Primitive> vms, Node host) {
-        return left(vms, host) >= 0 || memory.need(vms, host) == 0;
+    boolean fits(List<Primitive> vms, Node host) {
+        return !memory.counts() || left(vms, host) >= 0 || memory.need(vms, host) == 0;
     }
 
     /// A host without a report is not checked.

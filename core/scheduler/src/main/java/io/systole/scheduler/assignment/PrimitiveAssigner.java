@@ -1,5 +1,6 @@
 package io.systole.scheduler.assignment;
 
+import io.systole.cib.config.RequestedLocation;
 import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Score;
@@ -75,8 +76,9 @@ final class PrimitiveAssigner {
             if (colocation.score().isMandatory()) applyColocation(primitive, colocation);
         for (Colocation colocation : asPrimary)
             if (colocation.score().isMandatory()) addPreferences(primitive, colocation);
-        for (Colocation colocation : asDependent)
-            if (!colocation.score().isMandatory()) applyColocation(primitive, colocation);
+        for (Colocation colocation :
+                new OptionalColocations(context, primitive).inOrder(asDependent))
+            applyColocation(primitive, colocation);
         for (Colocation colocation : asPrimary)
             if (!colocation.score().isMandatory()) addPreferences(primitive, colocation);
     }
@@ -170,6 +172,7 @@ final class PrimitiveAssigner {
                 .map(node -> preferFinished(primitive, node))
                 .map(node -> preferRoom(primitive, node))
                 .map(node -> preferFit(primitive, node))
+                .map(node -> avoidAbandoned(primitive, node))
                 .filter(node -> isAcceptable(primitive, node))
                 .map(node -> context.preferenceOnlyMoves.choose(primitive, node))
                 .map(node -> preferMemory(primitive, node))
@@ -277,9 +280,44 @@ final class PrimitiveAssigner {
         var activity = context.situation.of(primitive);
         if (activity.active().contains(best) && !activity.failed()) return best;
         Set<Node> unfit = unfitHosts(primitive);
-        return unfit.contains(best)
-                ? bestAmong(primitive, node -> !unfit.contains(node)).orElse(best)
-                : best;
+        if (!unfit.contains(best)) return best;
+        // For a mere suspicion, no other resource loses its room.
+        boolean needsRoom = countsRoom() && activity.unfit().isLastChoice(best);
+        return bestAmong(
+                        primitive,
+                        node ->
+                                !unfit.contains(node)
+                                        && (!needsRoom || fitsBesideResidents(primitive, node)))
+                .orElse(best);
+    }
+
+    /// Returns another node than the one on which the VM was cut off, if that is fit and has room. A pin prevents that, and a
+    /// request brings the VM back.
+    private Node avoidAbandoned(Primitive vm, Node best) {
+        var activity = context.situation.of(vm);
+        if (activity.unfit().abandoned().filter(it -> it.host() == best).isEmpty()) return best;
+        Node home = activity.active().getFirst();
+        boolean isRequested =
+                vm.lineage().stream()
+                        .flatMap(it -> context.constraints.locations(it).stream())
+                        .filter(it -> it.id().startsWith(RequestedLocation.PREFER))
+                        .flatMap(it -> it.nodeScores().stream())
+                        .anyMatch(it ->
+                                it.node() == best
+                                        && (best == home
+                                                ? it.score().isInfinity()
+                                                : it.score().points() > 0));
+        if (isRequested) return best;
+        if (best != home) return isAcceptable(vm, home) ? home : best;
+        Set<Node> unfit = unfitHosts(vm);
+        return bestAmong(
+                        vm,
+                        it ->
+                                it != home
+                                        && !unfit.contains(it)
+                                        && context.memory.fits(List.of(vm), it)
+                                        && (!countsRoom() || fitsBesideResidents(vm, it)))
+                .orElse(home);
     }
 
     private Set<Node> unfitHosts(Primitive primitive) {
@@ -319,6 +357,7 @@ final class PrimitiveAssigner {
     /// Returns `best`, and then the other nodes that the resource may use, except for unfit ones.
     private List<Node> alternatives(Primitive primitive, Node best) {
         Set<Node> unfit = unfitHosts(primitive);
+        unfit.removeIf(context.situation.of(primitive).unfit()::isLastChoice);
         var nodes = new ArrayList<>(List.of(best));
         for (Node node :
                 builder.order()

@@ -28,7 +28,8 @@ public record UnfitTargets(PlanReview review) {
         for (Primitive vm : review.situation().inventory().primitives())
             bans.addAll(targets.bans(vm));
         var holds =
-                review.analysis().interruptions().stream().flatMap(it -> targets.hold(it).stream());
+                review.analysis().interruptions().stream()
+                        .flatMap(it -> targets.hold(it).or(() -> targets.holdCutOff(it)).stream());
         return found.withBans(bans).withFixedPlacements(holds.toList());
     }
 
@@ -42,12 +43,19 @@ public record UnfitTargets(PlanReview review) {
                         && activity.requiredNode().isEmpty()
                         && review.analysis().plan().moves().get(vm.index())
                                 instanceof MoveKind.Live move
-                        && unfit.include(move.to());
+                        && unfit.include(move.to())
+                        && !(unfit.isOnlySuspected(move.to()) && isRecovered(vm));
         if (!applies) return List.of();
         return unfit.defects().keySet().stream()
                 .map(node ->
                         new Holds.Ban(vm, node, new BanReason.Unfit(unfit.describe(node, "there"))))
                 .toList();
+    }
+
+    /// Whether a failure, as of its dependency, turns the migration into a restart.
+    private boolean isRecovered(Primitive vm) {
+        return review.analysis().interruptions().stream()
+                .anyMatch(it -> it.resource() == vm && it.cause().kind().isForced());
     }
 
     /// Returns a hold if the plan interrupts a VM that is banned from a usable but unfit host. There is no hold if a
@@ -74,5 +82,26 @@ public record UnfitTargets(PlanReview review) {
                         new HoldReason.NoFitHost(
                                 review.situation().of(vm).unfit().describe(it, "on " + it)))
                 .map(reason -> review.running().hold(vm, strength, reason));
+    }
+
+    /// A VM that is cut off leaves only if that interrupts nothing, whatever the settings allow.
+    private Optional<Hold> holdCutOff(Interruption interruption) {
+        Primitive vm = interruption.cause().root();
+        var cause = interruption.cause().kind();
+        var activity = review.situation().of(vm);
+        return activity.unfit()
+                .abandoned()
+                .map(UnfitHosts.Abandoned::host)
+                .filter(it ->
+                        activity.active().contains(it)
+                                && review.assignment().of(it).isUsable()
+                                && !review.assignment().node(vm).equals(Optional.of(it)))
+                .filter(_ ->
+                        !cause.isForced()
+                                && !cause.isRequested()
+                                && review.running().canBeHeld(vm)
+                                && review.holds().of(vm).isEmpty())
+                .map(_ ->
+                        review.running().hold(vm, new HoldReason.Spares(interruption.resource())));
     }
 }

@@ -113,10 +113,14 @@ final class NodeObstacles {
                         && (unfit.areExcluded()
                                 || assignment.node(primitive).isPresent()
                                 || assignment.scores(primitive).of(node).isNegative());
-        if (!isObstacle) return Optional.empty();
-        String defect = unfit.describe(node, "there");
-        return Optional.of(
-                new Reason.HostUnfit(primitive.plainName(), node.name(), defect).asLeaf());
+        Optional<String> defect =
+                isObstacle
+                        ? Optional.of(unfit.describe(node, "there"))
+                        : unfit.abandoned()
+                                .filter(it -> it.host() == node)
+                                .map(it -> it.cause().describe("there"));
+        return defect.map(
+                it -> new Reason.HostUnfit(primitive.plainName(), node.name(), it).asLeaf());
     }
 
     /// Measured memory is no cause for a resource that gets no node, because it keeps nothing down.
@@ -362,7 +366,10 @@ final class NodeObstacles {
         // The colocation is met if the partner is on the node, or for a negative one if it is not.
         if (apart != partnerNodes.contains(node)) return List.of();
         if (apart)
-            return List.of(new Reason.PartnerThere(name, node.name(), partnerName, link).asLeaf());
+            return List.of(
+                    new Reason.PartnerThere(
+                                    name, node.name(), partnerName, link, colocation.score())
+                            .asLeaf());
         // If an instance of a promotable partner is on the node, its role is the obstacle.
         // Otherwise the obstacle is whatever keeps the partner off the node.
         var there = parts.stream().filter(it -> host(it).equals(Optional.of(node)));
@@ -390,7 +397,9 @@ final class NodeObstacles {
         if (colocation.score().isNegative()) {
             boolean isThere =
                     partner.primitives().stream().anyMatch(it -> decided.isPlaced(it, node));
-            var reason = new Reason.PartnerThere(name, node.name(), partner.plainName(), link);
+            var reason =
+                    new Reason.PartnerThere(
+                            name, node.name(), partner.plainName(), link, colocation.score());
             return colocation.score().isMandatory() && isThere
                     ? List.of(reason.asLeaf())
                     : List.of();

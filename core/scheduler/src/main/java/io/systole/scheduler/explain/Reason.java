@@ -100,8 +100,9 @@ public sealed interface Reason {
             List<NodeName> partnerNodes)
             implements Reason {}
 
-    /// It must not run with the partner, which will be there.
-    record PartnerThere(String resource, NodeName node, String partner, ResourceLink bond)
+    /// It must not run with the partner, which will be there; with a finite `score` it should not.
+    record PartnerThere(
+            String resource, NodeName node, String partner, ResourceLink bond, Score score)
             implements Reason {}
 
     /// The partner must run with it, and could not run there.

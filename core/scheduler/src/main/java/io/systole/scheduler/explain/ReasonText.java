@@ -56,9 +56,14 @@ final class ReasonText {
                     "%s (the agent NodeUtilization) has set %s=%s on %s, and would undo a value that is set by hand, unless it has utilization_%2$s=false"
                             .formatted(writer, name, value, node);
             case Reason.PartnerElsewhere it -> elsewhere(it);
-            case Reason.PartnerThere(var name, var node, var partner, var bond) ->
-                    "%s must not run where %s does (%s), which is on %s"
-                            .formatted(name, partner, bond.describe(), node);
+            case Reason.PartnerThere(var name, var node, var partner, var bond, var score) ->
+                    "%s %s not run where %s does (%s), which is on %s"
+                            .formatted(
+                                    name,
+                                    score.isMandatory() ? "must" : "should",
+                                    partner,
+                                    bond.describe(),
+                                    node);
             case Reason.PartnerBarred(var name, var node, var partner, var bond) ->
                     "%s must run with %s (%s), and can't run on %s"
                             .formatted(partner, name, bond.describe(), node);

@@ -6,15 +6,23 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The hosts that have reported that they can't run a VM. A start uses these hosts only as a last resort, and never a host that
 /// the [StartBans] exclude.
 ///
 /// @param areExcluded the VM must not migrate to these hosts. False if the VM would then be stopped, because its present host is
 ///                    about to shut down or be fenced
+/// @param abandoned the host that the running VM leaves, or does not return to, because it was cut off there
 public record UnfitHosts(
-        Map<Node, List<HostFact.Unfit>> defects, boolean areExcluded, StartBans startBans) {
-    public static final UnfitHosts NONE = new UnfitHosts(Map.of(), false, StartBans.NONE);
+        Map<Node, List<HostFact.Unfit>> defects,
+        boolean areExcluded,
+        StartBans startBans,
+        Optional<Abandoned> abandoned) {
+    public record Abandoned(Node host, HostFact.Unfit cause) {}
+
+    public static final UnfitHosts NONE =
+            new UnfitHosts(Map.of(), false, StartBans.NONE, Optional.empty());
 
     /// The name of a permanent node attribute. It lists the VMs that may migrate from that node even to an unfit host, as
     /// `web,db`.
@@ -35,6 +43,17 @@ public record UnfitHosts(
     public boolean isIncompatible(Node node) {
         return defects.getOrDefault(node, List.of()).stream()
                 .anyMatch(it -> it.defect().endsWithBoot());
+    }
+
+    /// Whether the node is suspected, and the VM can't wait for a better one.
+    public boolean isLastChoice(Node node) {
+        return !areExcluded && isOnlySuspected(node);
+    }
+
+    public boolean isOnlySuspected(Node node) {
+        return include(node)
+                && defects.getOrDefault(node, List.of()).stream()
+                        .allMatch(it -> it.defect().isSuspicion());
     }
 
     /// Whether the node is one of the unfit hosts.

@@ -4,12 +4,14 @@ import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.HostFact;
 import io.systole.model.AgentName;
+import io.systole.model.Behavior;
 import io.systole.model.GuestKind;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.hostfact.StrayGuest;
+import io.systole.scheduler.hostfact.SuspectedHost;
 import io.systole.scheduler.hostfact.UnfitHosts;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
@@ -195,6 +197,24 @@ public final class Observation {
                 .ifPresent(it ->
                         it.defects().forEach((node, defects) -> targets.put(node.name(), defects)));
         return targets;
+    }
+
+    /// Returns the hosts that are avoided because a service has failed with its migration there.
+    public List<SuspectedHost> suspectedHosts() {
+        if (!situation.inventory().policy().has(Behavior.AVOID_UNFIT_HOSTS)) return List.of();
+        return situation.inventory().primitives().stream()
+                .flatMap(vm ->
+                        SuspectedHost.of(
+                                vm,
+                                situation
+                                        .of(vm)
+                                        .health()
+                                        .failure()
+                                        .filter(_ -> !situation.of(vm).startPending()),
+                                situation.of(vm).active())
+                                .stream())
+                .filter(it -> situation.inventory().node(it.host().value()).isPresent())
+                .toList();
     }
 
     /// Returns the failed service checks of the running VMs.

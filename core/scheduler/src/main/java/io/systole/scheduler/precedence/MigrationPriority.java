@@ -8,6 +8,8 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.Relation;
+import io.systole.scheduler.service.ServiceHealth;
+import io.systole.scheduler.situation.Situation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,13 +19,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Sorts the migrations of a transition under the `continuity` policy: first the one with the longest chain of dependants, then
+/// Sorts the migrations of a transition under the `continuity` policy: first that of a VM which is cut off, then the one with the longest chain of dependants, then
 /// the largest VM, then the one chosen first.
 ///
 /// The chain includes dependants that migrate in parallel with their dependency. So if only some VMs can migrate at once,
 /// dependencies go first. The controller starts migrations in the order in which the graph lists them.
 public final class MigrationPriority {
     private final List<Action> chosen;
+    private final Situation situation;
     private final Map<Action, List<Action>> predecessors = new HashMap<>();
 
     /// The number of each action's followers that [#measureChains] has not handled yet.
@@ -32,21 +35,31 @@ public final class MigrationPriority {
     /// The length of the longest chain of actions that follows each action.
     private final Map<Action, Integer> chainLengths = new HashMap<>();
 
-    private MigrationPriority(List<Action> chosen) {
+    private MigrationPriority(List<Action> chosen, Situation situation) {
+        this.situation = situation;
         this.chosen = chosen;
     }
 
     /// Sorts the migrations as the class comment describes. All other actions keep their sequence.
     ///
     /// @param chosen the actions that are part of the transition
-    public static List<Action> sort(List<Action> chosen, Constraints constraints) {
+    public static List<Action> sort(
+            List<Action> chosen, Situation situation, Constraints constraints) {
         long migrations = chosen.stream().filter(MigrationPriority::isMigrateTo).count();
         if (migrations == 0) return chosen;
         if (migrations == 1) return deferBehindStarts(chosen);
-        var priority = new MigrationPriority(chosen);
+        var priority = new MigrationPriority(chosen, situation);
         priority.buildChains(constraints);
         priority.measureChains();
-        return deferBehindStarts(priority.sorted());
+        return deferBehindStarts(priority.sorted()).stream()
+                .sorted(Comparator.comparing(it -> !isCheckedArrival(it)))
+                .toList();
+    }
+
+    /// These come first, so that no further migration takes the turn of a VM before its service has been checked.
+    private static boolean isCheckedArrival(Action action) {
+        return action.is(Task.MIGRATE_FROM)
+                && action.primitive().flatMap(it -> it.meta(ServiceHealth.CHECK)).isPresent();
     }
 
     /// Moves the migrations to the end if a stopped resource is to be started, so that a controller that is short of job slots
@@ -140,12 +153,21 @@ public final class MigrationPriority {
         };
     }
 
+    private boolean isRescue(Action departure) {
+        return departure
+                .primitive()
+                .flatMap(it -> situation.of(it).unfit().abandoned())
+                .filter(it -> departure.isOn(it.host()))
+                .isPresent();
+    }
+
     /// Returns the chosen actions, with the migrations sorted among the positions that migrations had before.
     private List<Action> sorted() {
         var departures = new ArrayList<Action>();
         for (Action action : chosen) if (isMigrateTo(action)) departures.add(action);
         departures.sort(
-                Comparator.comparing((Action action) -> chainLengths.getOrDefault(action, 0))
+                Comparator.comparing(this::isRescue)
+                        .thenComparing(action -> chainLengths.getOrDefault(action, 0))
                         .thenComparing(
                                 action -> action.primitive().map(Primitive::memory).orElse(0))
                         .reversed());

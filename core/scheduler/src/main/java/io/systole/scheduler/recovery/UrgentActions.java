@@ -50,6 +50,10 @@ public final class UrgentActions {
                 urgentMonitor(action).ifPresent(it -> works.put(action, it));
             else if (action.is(Task.STOP) && situation.inventory().options().isShutDown())
                 works.put(action, new UrgentWork.Shutdown("the cluster"));
+            else if (action.is(Task.STOP)
+                    && action.primitive().filter(this::awaitsRescue).isPresent())
+                works.put(
+                        action, new UrgentWork.Recovery(action.primitive().orElseThrow().baseId()));
             else if (action.is(Task.SHUTDOWN))
                 works.put(
                         action,
@@ -79,6 +83,17 @@ public final class UrgentActions {
                     || (isAnyMigrationHalfDone && situation.of(resource).failed()))
                 works.put(action, new UrgentWork.Recovery(resource.baseId()));
         }
+    }
+
+    /// A VM that its migration has cut off can leave only in the transition after that migration's clean-up.
+    private boolean awaitsRescue(Primitive vm) {
+        var activity = situation.of(vm);
+        return activity.migration() instanceof MigrationState.Arrived arrived
+                && activity.unfit()
+                        .abandoned()
+                        .filter(it ->
+                                it.host() == arrived.host() && !it.cause().defect().isOfNetwork())
+                        .isPresent();
     }
 
     /// Whether a resource is down for lack of a promoted instance. A plan can promote this one only after it has started.

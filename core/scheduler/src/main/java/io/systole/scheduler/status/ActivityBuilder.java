@@ -1,5 +1,6 @@
 package io.systole.scheduler.status;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.model.Interval;
 import io.systole.model.Role;
 import io.systole.scheduler.hostfact.UnfitHosts;
@@ -103,6 +104,10 @@ final class ActivityBuilder {
     ServiceHealthBuilder health(Primitive self) {
         if (health == null) health = new ServiceHealthBuilder(self);
         return health;
+    }
+
+    Optional<FailedCheck> failedCheck() {
+        return health == null || startPending ? Optional.empty() : health.build().failure();
     }
 
     /// Marks the resource as failed in a way that only a stop can recover.

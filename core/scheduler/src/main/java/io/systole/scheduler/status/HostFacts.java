@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the [HostFact]s from node attributes, and derives where a VM is reported running, which hosts are unfit for it, and
 /// which job it waits for. A fact counts only if its host is online and will not be fenced. It must also concern a libvirt or Xen
@@ -30,6 +31,7 @@ final class HostFacts {
     private final Map<String, List<Report>> reports = new HashMap<>();
 
     private final Map<Primitive, DiskJob> jobs = new HashMap<>();
+    private @Nullable Suspicions suspicions;
 
     HostFacts(SituationBuilder builder) {
         this.builder = builder;
@@ -96,6 +98,18 @@ final class HostFacts {
     UnfitHosts unfit(Primitive vm) {
         if (!builder.inventoryBuilder.policy().has(Behavior.AVOID_UNFIT_HOSTS))
             return UnfitHosts.NONE;
+        UnfitHosts certain = defective(vm);
+        if (!canHaveFacts(vm) || builder.of(vm).active.stream().anyMatch(it -> isForced(vm, it)))
+            return certain;
+        if (suspicions == null) suspicions = new Suspicions(builder);
+        var reported = new LinkedHashMap<Node, HostFact.Unfit>();
+        for (Report report : reportsAbout(vm))
+            if (report.fact() instanceof HostFact.Unfit it && it.defect().isSuspicion())
+                reported.putIfAbsent(report.host(), it);
+        return suspicions.addTo(certain, vm, reported);
+    }
+
+    private UnfitHosts defective(Primitive vm) {
         StartBans bans = startBans(vm);
         Map<Node, HostFact.Unfit> incompatible =
                 canHaveFacts(vm) ? incompatibilities.of(vm) : Map.of();
@@ -104,10 +118,12 @@ final class HostFacts {
         var activity = builder.of(vm);
         List<Node> currentHosts = activity.failed ? List.of() : activity.active;
         if (currentHosts.stream().anyMatch(it -> isForced(vm, it)))
-            return new UnfitHosts(/* defects= */ Map.of(), /* areExcluded= */ false, bans);
+            return new UnfitHosts(
+                    /* defects= */ Map.of(), /* areExcluded= */ false, bans, Optional.empty());
         var defects = new LinkedHashMap<Node, List<HostFact.Unfit>>();
         for (Report report : reportsAbout(vm))
             if (report.fact() instanceof HostFact.Unfit it
+                    && !it.defect().isSuspicion()
                     && !currentHosts.contains(report.host())
                     && !runsDespite(vm, it, currentHosts))
                 defects.computeIfAbsent(report.host(), _ -> new ArrayList<>()).add(it);
@@ -131,7 +147,8 @@ final class HostFacts {
                         && !currentHosts.isEmpty()
                         && isWorthWaiting
                         && currentHosts.stream().allMatch(this::canWait),
-                bans);
+                bans,
+                /* abandoned= */ Optional.empty());
     }
 
     /// Returns where the VM must not start, because its definition is missing or outdated, or its state copy is

@@ -182,4 +182,18 @@ public record GuestAgent(Programs programs, GuestKind kind, String uri, String d
             throw new IOException(failure.getMessage(), failure);
         }
     }
+
+    /// Like [#state], it does not taint the domain. An agent that refuses the question is alive.
+    public CheckResult signOfLife() {
+        try {
+            Programs.Result time = virsh("domtime");
+            if (time.exitCode() == 0 || time.output().contains("guest-get-time"))
+                return CheckResult.PASSED;
+            return time.output().contains("agent is not responding")
+                    ? CheckResult.failed(SILENT + time.output())
+                    : CheckResult.notChecked(time.output());
+        } catch (ToolException failure) {
+            return CheckResult.notChecked(String.valueOf(failure.getMessage()));
+        }
+    }
 }

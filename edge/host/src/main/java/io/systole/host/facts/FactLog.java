@@ -54,8 +54,7 @@ final class FactLog {
                                     ? " `systole doctor` shows %d more."
                                             .formatted(problems.size() - 1)
                                     : ""));
-        if (facts.isEmpty())
-            log.accept("This host no longer reports a missing file or a stray guest.");
+        if (facts.isEmpty()) log.accept("This host no longer reports a defect or a stray guest.");
         logged = facts;
     }
 }

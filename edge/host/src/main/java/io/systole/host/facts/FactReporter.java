@@ -4,13 +4,14 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.HostFact;
 import io.systole.cib.status.HostFact.DomainState;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.PublishedFacts;
+import io.systole.control.cluster.report.MigrationProblem;
 import io.systole.control.cluster.report.TaskStatus;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.guest.facts.DefectFinder;
 import io.systole.control.guest.facts.DomainStateFinder;
 import io.systole.control.guest.facts.GuestName;
 import io.systole.control.guest.facts.JobFinder;
-import io.systole.control.guest.facts.PublishedFacts;
 import io.systole.control.guest.facts.RescanTriggers;
 import io.systole.control.guest.facts.StrayFinder;
 import io.systole.control.guest.migration.Hypervisor.Guest;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -40,7 +42,7 @@ import java.util.stream.Collectors;
 /// A task of `systoled` that publishes [HostFact]s for the scheduler: the VMs that this host can't run (*defects*), its
 /// stray guests, the domains that are absent or in doubt, and its backups and block jobs.
 ///
-/// The facts have three sources. [#update] lists the domains. `PrecheckRunner` checks the VMs' files on another thread, and
+/// Beside [#suspected], the facts have three sources. [#update] lists the domains. `PrecheckRunner` checks the VMs' files on another thread, and
 /// calls [#checked]. The task that inspects the running guests calls [#inspected]. The sources are separate because a hung
 /// mount must not block the listing of domains: the report of a stray guest expires unless a listing renews it.
 public final class FactReporter {
@@ -61,6 +63,7 @@ public final class FactReporter {
     private final StrayFinder strays;
     private final DomainStateFinder states;
     private final JobFinder jobs = new JobFinder();
+    private final Map<String, List<PrecheckResult>> suspicions = new TreeMap<>();
 
     /// When the files are checked and the domains are listed next. A schedule polls once after a `request`. After an `alert`
     /// it polls for a while at the interval that is given here, so that a fact is soon confirmed or withdrawn.
@@ -263,6 +266,19 @@ public final class FactReporter {
         return defects.names().keySet().stream().map(Guest::resource).collect(Collectors.toSet());
     }
 
+    // ---- Networks and services.
+
+    /// Takes the latest findings of a task about what would keep VMs from serving here, and publishes the defects among them.
+    public synchronized void suspected(String task, List<PrecheckResult> findings) {
+        if (findings.equals(suspicions.getOrDefault(task, List.of()))) return;
+        suspicions.put(task, findings);
+        if (hasCheckedFiles) publish(cluster.get());
+    }
+
+    public synchronized List<PrecheckResult> suspicions() {
+        return suspicions.values().stream().flatMap(List::stream).toList();
+    }
+
     // ---- The report.
 
     private void publish(Snapshot now) {
@@ -270,6 +286,10 @@ public final class FactReporter {
         if (publishesStates) facts.addAll(states.reports());
         if (publishesJobs) facts.addAll(jobs.facts());
         if (publishesDefects) facts.addAll(defects.defects());
+        for (PrecheckResult it : suspicions())
+            if (it instanceof PrecheckResult.Lacks(var vm, var kind, var subject)
+                    && now.policy() == Policy.CONTINUITY)
+                new MigrationProblem(vm, host, kind, subject).asFact().ifPresent(facts::add);
         try {
             attribute.update(facts, PublishedFacts.of(now.document(), host), now.now());
             log.update(facts);

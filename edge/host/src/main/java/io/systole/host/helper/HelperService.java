@@ -80,6 +80,7 @@ public final class HelperService implements RootHelper {
     private final GuestInspector inspector;
     private final CopyRequests copies;
     private final ServiceRequests services;
+    private final NetworkRequests networks;
 
     /// The classes of the [AboutFiles] requests that are in progress.
     private final Set<Class<?>> runningFileRequests = ConcurrentHashMap.newKeySet();
@@ -110,6 +111,7 @@ public final class HelperService implements RootHelper {
         this.hook = new LibvirtHook(programs, root, installation.resolve("libvirt-hook"));
         this.hookDemand = new HookDemand(hook, definitions, root);
         this.inspector = new GuestInspector(drivers, definitions, new StateSaver(keeper, guests));
+        this.networks = new NetworkRequests(programs, root, definitions);
         this.services = new ServiceRequests(programs, root, mounts);
         this.copies =
                 new CopyRequests(definitions, drivers, guests, hookDemand, hosts, root, mounts);
@@ -161,6 +163,7 @@ public final class HelperService implements RootHelper {
         return switch (request) {
             case Check it -> check(it, cluster);
             case Guests it -> inspector.inspect(cluster.find(it.vms()));
+            case HelperRequest.Networks it -> networks.probe(it, cluster);
             case Copies it -> copies.compare(it, cluster);
             case Fetch it -> copies.fetch(it, cluster);
             case Images it -> copies.compareImages(it, cluster);

@@ -3,6 +3,7 @@ package io.systole.host.helper;
 import io.systole.control.cluster.report.CheckResult;
 import io.systole.control.cluster.workflow.ServiceCheck;
 import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.GuestNetwork;
 import io.systole.control.guest.definition.HostUse;
 import io.systole.control.request.service.GuestCondition;
 import io.systole.host.check.GuestAgent;
@@ -11,10 +12,10 @@ import io.systole.host.driver.GuestDriver;
 import io.systole.host.driver.LocalVm;
 import io.systole.host.files.FileErrors;
 import io.systole.host.files.MountGuard;
+import io.systole.host.network.NetworkDevices;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,12 @@ record ServiceRequests(Programs programs, Path root, MountGuard mounts) {
             Pattern.compile("<disk [^>]*type=.network|\\b(rbd|nbd|iscsi):");
 
     CheckResult checkByAgent(LocalVm vm, ConfiguredVms cluster) {
+        if (cluster.check(vm.resource()).isEmpty())
+            return vm.definition()
+                    .filter(it -> it.text().contains("org.qemu.guest_agent.0"))
+                    .flatMap(_ -> vm.driver().agent(vm.domain()))
+                    .map(GuestAgent::signOfLife)
+                    .orElse(CheckResult.notChecked("no guest agent channel"));
         return cluster.check(vm.resource())
                 .filter(it -> it.check() instanceof ServiceCheck.Agent)
                 .flatMap(check ->
@@ -78,8 +85,11 @@ record ServiceRequests(Programs programs, Path root, MountGuard mounts) {
         for (HostUse it : defined.uses()) {
             if (it.isData() && !answers(vm.driver().path(it.source())))
                 return Optional.of("its storage does not answer");
-            if (it.role() == HostUse.Role.BRIDGE && lacksUplink(it.source()))
-                return Optional.of("its bridge %s has lost its uplink".formatted(it.source()));
+        }
+        var devices = new NetworkDevices(programs, root);
+        for (GuestNetwork it : defined.networks()) {
+            Optional<String> lost = devices.withoutCarrier(it);
+            if (lost.isPresent()) return lost.map("its %s has lost its uplink"::formatted);
         }
         return Optional.empty();
     }
@@ -107,21 +117,5 @@ record ServiceRequests(Programs programs, Path root, MountGuard mounts) {
             if (failure.reason() == ToolException.Reason.TIMEOUT) return false;
             throw failure;
         }
-    }
-
-    /// A bridge that has only guests on it is isolated or routed on purpose.
-    private boolean lacksUplink(String bridge) throws IOException {
-        Path devices = root.resolve("sys/class/net");
-        boolean hasAny = false;
-        for (Path port : FileErrors.list(devices.resolve(bridge).resolve("brif"))) {
-            String name = String.valueOf(port.getFileName());
-            if (name.matches("vif\\d+\\.\\d+")
-                    || FileErrors.exists(devices.resolve(name).resolve("tun_flags"))) continue;
-            if (Files.readString(devices.resolve(name).resolve("operstate"))
-                    .strip()
-                    .matches("up|unknown")) return false;
-            hasAny = true;
-        }
-        return hasAny;
     }
 }

@@ -174,7 +174,7 @@ public sealed interface HelperRequest {
         }
     }
 
-    /// Makes one attempt of the VM's check by its guest agent. The answer is a `CheckResult`.
+    /// Makes one attempt of the VM's check by its guest agent, or without a check only asks that agent for a sign of life. The answer is a `CheckResult`.
     record AgentCheck(String token, String vm) implements WithToken {
         @Override
         public String format() {
@@ -203,6 +203,14 @@ public sealed interface HelperRequest {
         @Override
         public String format() {
             return line("end " + vm, diskRequests.stream().mapToObj(Long::toString));
+        }
+    }
+
+    /// Tests the VMs' networks, by test frames if hosts are named. The answer has `NetworkProbe`s.
+    record Networks(String token, boolean isFresh, List<String> hosts) implements AboutFiles {
+        @Override
+        public String format() {
+            return line("networks " + token + " " + isFresh, hosts.stream());
         }
     }
 
@@ -240,6 +248,11 @@ public sealed interface HelperRequest {
                 case "domains" -> new Domains(words.remove());
                 case "capabilities" ->
                         new Capabilities(words.remove(), Boolean.parseBoolean(words.remove()));
+                case "networks" ->
+                        new Networks(
+                                words.remove(),
+                                Boolean.parseBoolean(words.remove()),
+                                List.copyOf(words));
                 case "load" -> new Load(words.remove());
                 case "connect" -> new Connect(words.remove(), List.copyOf(words));
                 case "progress" -> new Progress(words.remove());

@@ -6,11 +6,13 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.cluster.report.CheckResult;
+import io.systole.control.cluster.report.ServiceReport;
 import io.systole.control.guest.definition.Definition;
 import io.systole.host.check.GuestAgent;
 import io.systole.model.GuestKind;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.scheduler.service.ServiceWait;
@@ -121,7 +123,24 @@ record AgentContext(Programs programs, Map<String, String> environment) {
         return Optional.of(answer).filter(it -> it.matches("\\d+"));
     }
 
+    boolean usesMacvtap() throws IOException {
+        return isOfLibvirt()
+                && new String(Files.readAllBytes(Path.of(parameter("config"))), UTF_8)
+                        .matches("(?s).*<interface [^>]*type=.direct.*");
+    }
+
     // ---- The cluster.
+
+    boolean isArrivalHeld() throws ToolException {
+        return ServiceReport.holdArrival(
+                ServiceReport.TYPE
+                        .parse(
+                                new PacemakerTools(programs)
+                                        .attributeByTool(ServiceReport.TYPE.attribute()))
+                        .values(),
+                vm(),
+                Instant.now());
+    }
 
     NodeName host() throws ToolException {
         return new NodeName(

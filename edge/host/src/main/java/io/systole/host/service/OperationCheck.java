@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.FailedCheck.Occasion;
 import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.report.ArrivalWatch;
 import io.systole.control.cluster.report.CheckResult;
 import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.cluster.workflow.ServiceCheck;
@@ -174,7 +175,21 @@ final class OperationCheck {
 
     void arrive(Instant deadline) throws IOException, ToolException, InterruptedException {
         if (settings.isPaused(Instant.now())) remember(PASSED);
-        else check(Occasion.MIGRATION, AFTER_MIGRATION, deadline);
+        else if (settings.check().allowsWitness() && context.usesMacvtap()) {
+            // This host may not reach its own guest, so a failure here says nothing against it.
+            if (settings.isRegular()) {
+                remember(PASSED);
+                awaitWitness(deadline);
+            } else check(Occasion.OTHER, AFTER_MIGRATION, deadline);
+        } else if (check(Occasion.MIGRATION, AFTER_MIGRATION, deadline).hasPassed()
+                && settings.isRegular()) awaitWitness(deadline);
+    }
+
+    /// Keeps the turn of this migration until another host has reached the service, or it is known to be cut off.
+    private void awaitWitness(Instant deadline) throws ToolException, InterruptedException {
+        Instant end =
+                Collections.min(List.of(Instant.now().plus(ArrivalWatch.LONGEST_HOLD), deadline));
+        while (Instant.now().isBefore(end) && context.isArrivalHeld()) Thread.sleep(250);
     }
 
     /// Only a monitor may fail: the agents repeat the script in their other operations.

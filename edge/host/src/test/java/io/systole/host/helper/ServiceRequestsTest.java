@@ -124,6 +124,9 @@ class ServiceRequestsTest {
 
     @Test
     void aBridgeNeedsOneOfItsUplinks() throws IOException {
+        host.file("sys/class/net/lan/ifindex", "3\n");
+        host.file("sys/class/net/lan/flags", "0x1003\n");
+        host.file("sys/class/net/lan/address", "02:00:00:00:00:01\n");
         host.file("sys/class/net/lan/brif/eth0", "");
         host.file("sys/class/net/eth0/operstate", "down\n");
         assertEquals(Optional.of("its bridge lan has lost its uplink"), examine().obstacle());

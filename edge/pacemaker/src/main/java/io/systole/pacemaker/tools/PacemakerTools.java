@@ -143,7 +143,11 @@ public final class PacemakerTools {
     /// output of `attrd_updater`, which has no other format in Pacemaker 2.1.2.
     public Map<String, String> attribute(String name) throws ToolException {
         Optional<Map<String, String>> direct = programs.nodeAttribute(name);
-        if (direct.isPresent()) return direct.get();
+        return direct.isPresent() ? direct.get() : attributeByTool(name);
+    }
+
+    /// For a program that has just started, the tool answers sooner than libqb is loaded.
+    public Map<String, String> attributeByTool(String name) throws ToolException {
         String[] command = {"attrd_updater", "--query", "--all", "--name", name};
         Result result = runUnchecked(command);
         var values = new TreeMap<String, String>();

@@ -2,6 +2,7 @@ package io.systole.control.assessment.risk;
 
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.assessment.status.NextStep;
+import io.systole.control.assessment.status.SuspicionText;
 import io.systole.control.cluster.edit.DependencyGraph;
 import io.systole.control.cluster.report.Autostart;
 import io.systole.control.cluster.report.LeftoverDomain;
@@ -93,7 +94,9 @@ sealed interface GuestRisk extends Risk {
                             ? ""
                             : "; " + Description.subject(others, "is", "are") + " unhealthy, too";
             return new Description(
-                    check.describe() + more, FailedCheckNotes.advice(cluster.snapshot(), check));
+                    check.describe() + more,
+                    SuspicionText.of(cluster.snapshot()).map(it -> it.sentences() + " ").orElse("")
+                            + FailedCheckNotes.advice(cluster.snapshot(), check));
         }
 
         @Override

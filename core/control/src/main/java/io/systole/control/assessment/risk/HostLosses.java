@@ -165,7 +165,8 @@ final class HostLosses {
                     .map(cluster.observed().unfitTargets(outage.resource())::get)
                     .orElse(List.of())
                     .stream()
-                    .anyMatch(it -> !it.defect().endsWithBoot())) lost.add(outage.resource());
+                    .anyMatch(it -> !it.defect().endsWithBoot() && !it.defect().isSuspicion()))
+                lost.add(outage.resource());
         lost.remove(host.value()); // The connection to a remote node.
         List<String> down =
                 running.stream().map(PlacedResource::id).filter(lost::contains).toList();

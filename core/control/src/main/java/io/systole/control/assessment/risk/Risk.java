@@ -22,6 +22,7 @@ sealed interface Risk
                 InstallationRisk,
                 MigrationRisk,
                 MonitorRisk,
+                NetworkRisk,
                 QuorumRisk,
                 RepeatedFailure,
                 ResourceRisk,

@@ -34,6 +34,7 @@ public enum RiskKind {
     HOST_NOT_FENCED(EMERGENCY, STATE, HostRisk.Unfenced::find),
     HOST_LOST(DANGER, STATE, HostRisk.Lost::find),
     LEFTOVER_DOMAIN(DANGER, STATE, GuestRisk.Leftover::find),
+    NO_NETWORK(DANGER, STATE, it -> NetworkRisk.Lacking.find(it, /* isOfNetwork= */ true)),
     UNHEALTHY(DANGER, STATE, GuestRisk.Unhealthy::find),
     SCHEDULER_FAILURE(DANGER, STATE, ClusterRisk.SchedulerFailure::findPartial),
     STRAY_GUEST(DANGER, STATE, it -> GuestRisk.Stray.find(it, guest -> !guest.runsTwice())),
@@ -47,6 +48,8 @@ public enum RiskKind {
     UNCONFIRMED_FAILURE(DANGER, STATE, MonitorRisk.Unconfirmed::find),
     DOWN(DANGER, STATE, ResourceRisk.Down::find),
     DEPENDENCY_STOPPED(RiskGrade.REQUESTED_STOP, STATE, ResourceRisk.DependencyStopped::find),
+    SUSPECTED_HOST(DANGER, STATE, NetworkRisk.Suspected::find),
+    SERVICE_UNREACHED(DANGER, STATE, it -> NetworkRisk.Lacking.find(it, /* isOfNetwork= */ false)),
     LAST_COPY(DANGER, STATE, StorageRisk.LastCopy::find),
     FENCING_DISABLED(DANGER, CONFIGURATION, FencingRisk.Disabled::find),
 

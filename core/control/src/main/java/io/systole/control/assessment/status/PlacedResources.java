@@ -63,6 +63,7 @@ final class PlacedResources {
     /// By resource, the boot that its start waits for, as a phrase.
     private final Map<String, String> startWaits = new HashMap<>();
 
+    private final Map<String, String> sharedHosts = new HashMap<>();
     private final List<StorageOutage> outages;
     private final boolean isShutDown;
 
@@ -107,6 +108,14 @@ final class PlacedResources {
             observed.computeIfAbsent(state.id(), _ -> new ArrayList<>()).add(state);
         for (NodeName host : snapshot.hosts())
             Drain.ran(document, host).forEach(resource -> homes.put(resource, host));
+        SharedHost.find(
+                        cib,
+                        vm ->
+                                observed.getOrDefault(vm, List.of()).stream()
+                                        .filter(it -> vms.contains(vm) && it.nodes().size() == 1)
+                                        .map(it -> it.nodes().getFirst())
+                                        .findFirst())
+                .forEach(it -> sharedHosts.putIfAbsent(it.vm(), it.describe()));
     }
 
     /// This needs a run of the scheduler, so it is done only if a start may wait.
@@ -188,6 +197,7 @@ final class PlacedResources {
                         .or(() ->
                                 awaited.map("waits for %s, which is stopped on request"::formatted))
                         .or(() -> skippedMoveNote(id).filter(_ -> state == State.RUNNING))
+                        .or(() -> Optional.ofNullable(sharedHosts.get(id)))
                         .or(() -> changeNote(states).filter(_ -> isChanged));
         found.add(
                 new PlacedResource(

@@ -1,6 +1,8 @@
 package io.systole.control.assessment.status;
 
 import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.HostFact;
+import io.systole.control.cluster.edit.PublishedFacts;
 import io.systole.control.cluster.report.ServiceObservation;
 import io.systole.control.cluster.report.ServiceReport;
 import io.systole.control.cluster.view.Snapshot;
@@ -42,6 +44,7 @@ public record ServiceStatus(
         Map<String, CheckSettings> checks = CheckSettings.all(cluster.document());
         Map<NodeName, ServiceReport> reports =
                 ServiceReport.byHost(cluster.hostReports(ServiceReport.TYPE));
+        var defects = new HashMap<NodeName, Map<String, HostFact.Unfit>>();
         var failures = new HashMap<String, FailedCheck>();
         cluster.observe().failedChecks().forEach(it -> failures.put(it.resource(), it));
         return resources.stream()
@@ -52,6 +55,17 @@ public record ServiceStatus(
                                                 vm,
                                                 check,
                                                 Optional.ofNullable(failures.get(vm.id())),
+                                                vm.host()
+                                                        .map(host ->
+                                                                defects.computeIfAbsent(
+                                                                                host,
+                                                                                _ ->
+                                                                                        PublishedFacts
+                                                                                                .networkDefects(
+                                                                                                        cluster
+                                                                                                                .document(),
+                                                                                                        host))
+                                                                        .get(vm.id())),
                                                 reports,
                                                 cluster.now())))
                 .toList();
@@ -61,6 +75,7 @@ public record ServiceStatus(
             PlacedResource vm,
             CheckSettings check,
             Optional<FailedCheck> failure,
+            Optional<HostFact.Unfit> network,
             Map<NodeName, ServiceReport> reports,
             Instant now) {
         BiFunction<State, String, ServiceStatus> status =
@@ -89,6 +104,8 @@ public record ServiceStatus(
                                     ? State.CUT_OFF
                                     : State.UNHEALTHY,
                     failure.get().because());
+        if (network.isPresent())
+            return status.apply(State.CUT_OFF, network.get().describe("on its host"));
         if (check.isPaused(now))
             return status.apply(
                     State.PAUSED, "its check is paused until " + check.pausedUntil().orElseThrow());

@@ -31,6 +31,12 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
         CPU_FEATURES,
         MACHINE_TYPE,
         NOT_COMPARED,
+        UPLINK_LOST,
+        NETWORK_SILENT,
+        SERVICE_UNREACHED,
+        SERVICE_BROKEN,
+        MIGRATIONS_STOPPED,
+        ONCE_CUT_OFF,
         /// The VM does not fit into the measured memory. The scheduler finds this, not a host.
         MEMORY
     }
@@ -62,7 +68,13 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                     CPU_VENDOR,
                     CPU_FEATURES,
                     MACHINE_TYPE,
-                    NOT_COMPARED ->
+                    NOT_COMPARED,
+                    UPLINK_LOST,
+                    NETWORK_SILENT,
+                    SERVICE_UNREACHED,
+                    SERVICE_BROKEN,
+                    MIGRATIONS_STOPPED,
+                    ONCE_CUT_OFF ->
                     Optional.of(
                             new HostFact.Unfit(
                                     resource, HostFact.Defect.valueOf(kind.name()), subject));
@@ -85,7 +97,13 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                                     CPU_VENDOR,
                                     CPU_FEATURES,
                                     MACHINE_TYPE,
-                                    NOT_COMPARED ->
+                                    NOT_COMPARED,
+                                    UPLINK_LOST,
+                                    NETWORK_SILENT,
+                                    SERVICE_UNREACHED,
+                                    SERVICE_BROKEN,
+                                    MIGRATIONS_STOPPED,
+                                    ONCE_CUT_OFF ->
                                     asFact().orElseThrow().describe("there");
                             case MEMORY -> subject;
                             case DEFINITION_DIFFERS ->
@@ -115,6 +133,14 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
             case CPU_VENDOR, CPU_FEATURES ->
                     "The guest might crash there. `systole doctor` shows how to make it fit all hosts.";
             case NOT_COMPARED -> "Try again in a few seconds.";
+            case UPLINK_LOST, ONCE_CUT_OFF ->
+                    "Check the cables, and `ip link` on %s.".formatted(host);
+            case NETWORK_SILENT ->
+                    "Check the switch ports and their VLANs, of %s first. If the network only filters such frames, set the cluster option network-test=false."
+                            .formatted(host);
+            case SERVICE_UNREACHED ->
+                    "Check the guests' network on %s, and on the VM's own host.".formatted(host);
+            case SERVICE_BROKEN, MIGRATIONS_STOPPED -> "`systole doctor` shows what is suspected.";
             case MACHINE_TYPE -> "Upgrade QEMU on %s.".formatted(host);
             case BRIDGE_MISSING -> "Create the bridge on %s.".formatted(host);
             case STATE_UNAVAILABLE ->

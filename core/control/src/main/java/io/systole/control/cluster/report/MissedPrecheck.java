@@ -44,7 +44,9 @@ public record MissedPrecheck(
         /// The cluster has yet to start the VM's storage or network on the host.
         NOT_READY,
         CONNECTION,
-        CONNECTION_PENDING
+        CONNECTION_PENDING,
+        /// Test frames could not be sent, or their loss proves nothing.
+        NETWORK
     }
 
     /// The warning about all prechecks that were missed for one reason.
@@ -135,6 +137,13 @@ public record MissedPrecheck(
                     case CONNECTION ->
                             "The connection for migrations from %s to %s was not tested: %s."
                                     .formatted(hosts, targets, detail);
+                    case NETWORK ->
+                            "The network of %s was not confirmed from %s%s: %s."
+                                    .formatted(
+                                            vms,
+                                            hosts,
+                                            targets.isEmpty() ? "" : " to " + targets,
+                                            detail);
                     case CONNECTION_PENDING ->
                             "The test of the connection for migrations from %s to %s is late."
                                     .formatted(hosts, targets);
@@ -152,6 +161,8 @@ public record MissedPrecheck(
                             "Try again; if it stays so, look for a hung mount or a high load there.";
                     case TRUNCATED, FILES, NOT_READY ->
                             "Compare the definitions, disks and bridges yourself.";
+                    case NETWORK ->
+                            "Check that the hosts share this network. The cluster option network-test=false ends the test.";
                     case CONNECTION -> "Try the connection yourself, as root.";
                 };
     }

@@ -7,7 +7,7 @@ import java.time.Instant;
 ///
 /// @param result      of the latest attempt
 /// @param isConfirmed whether [#CONFIRMATIONS] attempts in a row have passed, or have not
-/// @param hasReached  whether the check has ever passed on this host. Only then does its failure count against another host's VM
+/// @param hasReached  whether this host is known to have had a way to the service from outside. Only then does its failure count against another host's VM
 /// @param since       when the first of the attempts in a row began
 public record ServiceObservation(
         NodeName host, CheckResult result, boolean isConfirmed, boolean hasReached, Instant since) {

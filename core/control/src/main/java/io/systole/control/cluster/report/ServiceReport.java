@@ -4,30 +4,36 @@ import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A host's report of its regular service checks. It does not change while all pass. The entries are separated by `|`:
-/// `beat N`, `command NAME`, `pass VM`, `fail VM CONFIRMED REACHED SINCE OUTCOME OUTPUT`, `left VM` and `kept VM REASON`.
+/// `beat N`, `command NAME`, `pass VM`, `fail VM CONFIRMED REACHED SINCE OUTCOME OUTPUT`, `left VM`, `kept VM REASON`,
+/// `watch VM UNTIL STAGE FORCED` and `arrived VM`.
 ///
 /// @param beat     changes now and then while any host sees a failure, to show that this one still checks
 /// @param commands the programs that `command:NAME` can run on this host
 /// @param left     the VMs that have migrated away, and whose check had passed since their boot
 /// @param kept     by VM, why this host does not restart it although its check fails
+/// @param arrived  the VMs that have passed another host's [ArrivalWatch] here
 public record ServiceReport(
         long beat,
         List<String> commands,
         Map<String, ServiceObservation> observations,
         List<String> left,
-        Map<String, String> kept) {
+        Map<String, String> kept,
+        Map<String, ArrivalWatch> watches,
+        List<String> arrived) {
     public static final ReportType<ServiceReport> TYPE =
             new ReportType<>("systole-services", ServiceReport::parse, ServiceReport::format);
     public static final ServiceReport EMPTY =
-            new ServiceReport(0, List.of(), Map.of(), List.of(), Map.of());
+            new ServiceReport(0, List.of(), Map.of(), List.of(), Map.of(), Map.of(), List.of());
 
     /// From this length on, texts are left out: the report is one argument of a program.
     private static final int LONG = 20_000;
@@ -37,6 +43,19 @@ public record ServiceReport(
 
     public Optional<ServiceObservation> about(String vm) {
         return Optional.ofNullable(observations.get(vm));
+    }
+
+    /// Whether the VM's `migrate_from` has to wait.
+    public static boolean holdArrival(Collection<ServiceReport> reports, String vm, Instant now) {
+        return reports.stream()
+                .flatMap(it -> Stream.ofNullable(it.watches.get(vm)))
+                .anyMatch(it -> it.stage() == ArrivalWatch.Stage.HELD && it.isValid(now));
+    }
+
+    /// Whether any report has an [ArrivalWatch]. It parses none.
+    public static boolean isAnyWatching(ReportAttributes attributes) {
+        return attributes.values().getOrDefault(TYPE.attribute(), Map.of()).values().stream()
+                .anyMatch(it -> it.contains("|watch "));
     }
 
     /// Returns the reports of the hosts that are online.
@@ -62,6 +81,8 @@ public record ServiceReport(
                                                 text.length() < LONG
                                                         ? safe(it.result().format())
                                                         : it.result().outcome())));
+        watches.forEach((vm, it) -> text.append("|watch " + vm + " " + it.format()));
+        arrived.forEach(it -> text.append("|arrived ").append(it));
         left.forEach(it -> text.append("|left ").append(it));
         kept.forEach((vm, reason) ->
                 text.append(text.length() < LONG ? "|kept " + vm + " " + safe(reason) : ""));
@@ -80,11 +101,16 @@ public record ServiceReport(
         var observations = new LinkedHashMap<String, ServiceObservation>();
         var left = new ArrayList<String>();
         var kept = new LinkedHashMap<String, String>();
+        var watches = new LinkedHashMap<String, ArrivalWatch>();
+        var arrived = new ArrayList<String>();
         for (String entry : entries) {
             String[] words = (entry + "  ").split(" ", 3);
             switch (words[0]) {
                 case "command" -> commands.add(words[1]);
                 case "pass" -> observations.put(words[1], ServiceObservation.passing(host));
+                case "watch" ->
+                        ArrivalWatch.parse(words[2]).ifPresent(it -> watches.put(words[1], it));
+                case "arrived" -> arrived.add(words[1]);
                 case "left" -> left.add(words[1]);
                 case "kept" -> kept.put(words[1], ForeignText.plain(words[2]).strip());
                 case "fail" -> {
@@ -108,6 +134,8 @@ public record ServiceReport(
                         commands,
                         observations,
                         left,
-                        kept));
+                        kept,
+                        watches,
+                        arrived));
     }
 }

@@ -1,12 +1,15 @@
 package io.systole.control.cluster.view;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.CutOffNote;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.CutOffNotes;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.edit.TemporaryRule;
 import io.systole.control.cluster.quorum.ShutdownSafety;
+import io.systole.control.cluster.report.ArrivalWatch;
 import io.systole.model.InstanceName;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
@@ -24,9 +27,11 @@ import io.systole.transition.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// A [Snapshot] of a cluster with the scheduler's decision for it. It gives the state of each host, and shows whether the cluster
 /// is settled, that is, has nothing under way or due.
@@ -97,7 +102,13 @@ public record ClusterView(
                 snapshot,
                 !isBusy,
                 decision.schedule().nextRetry(),
-                recheck,
+                Stream.concat(
+                                recheck.stream(),
+                                snapshot.clusterNodes().stream()
+                                        .flatMap(
+                                                it -> snapshot.arrivalWatches(it).values().stream())
+                                        .map(ArrivalWatch::until))
+                        .min(Instant::compareTo),
                 isBusy
                         ? staysWithoutAdvice(decision.schedule())
                         : findHeld.apply(decision.schedule()),
@@ -237,7 +248,51 @@ public record ClusterView(
         if (!Drain.isOn(document, host)) return new HostState.Active();
 
         if (!isSettled(host)) return new HostState.Draining(List.copyOf(active));
-        return blockedOrEmpty(host, active);
+        List<String> cutOff =
+                CutOffNotes.origins(document).entrySet().stream()
+                        .filter(it ->
+                                it.getValue().equals(host)
+                                        && Drain.since(document, host).isPresent())
+                        .map(Map.Entry::getKey)
+                        .toList();
+        // The VMs that have left may yet have to come back. A simulated state has no forecast, and
+        // no end of the watches.
+        if (outlook != ClusterForecast.UNKNOWN
+                && (!snapshot.arrivalWatches(host).isEmpty()
+                        || cutOff.stream().anyMatch(this::isBeingRescued)))
+            return new HostState.Draining(List.copyOf(active));
+        return active.isEmpty() && !cutOff.isEmpty()
+                ? awaitingReturn(host, cutOff)
+                : blockedOrEmpty(host, active);
+    }
+
+    /// Whether a VM that its migration has cut off is on its way to another host, or is yet to be checked there.
+    public boolean isBeingRescued(String vm) {
+        List<NodeName> tried =
+                CutOffNotes.all(document()).getOrDefault(vm, CutOffNote.NONE).hosts();
+        return !isSettled(vm)
+                || ActiveOnHost.hosts(document(), vm).stream()
+                        .anyMatch(it ->
+                                !tried.contains(it)
+                                        && snapshot.reports().prechecks().boot(it).isPresent());
+    }
+
+    private static HostState awaitingReturn(NodeName host, List<String> vms) {
+        String because = "its migration has cut it off, so it may have to come back";
+        return new HostState.Blocked(
+                vms.stream()
+                        .map(it ->
+                                new HostState.Remaining(
+                                        it,
+                                        because,
+                                        "systole undrain " + host,
+                                        /* failures= */ List.of(),
+                                        /* kind= */ because))
+                        .toList(),
+                /* nextTry= */ Optional.empty(),
+                /* exhausted= */ List.of(),
+                /* retry= */ Optional.empty(),
+                /* clones= */ List.of());
     }
 
     /// Returns the state of a drained host that is settled. It is blocked by VMs in doubt, by active resources and, if

@@ -12,12 +12,14 @@ import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.quorum.QuorumLoss;
 import io.systole.control.cluster.quorum.Votes;
+import io.systole.control.cluster.report.ArrivalWatch;
 import io.systole.control.cluster.report.DaemonReports;
 import io.systole.control.cluster.report.FenceAction;
 import io.systole.control.cluster.report.HostReport;
 import io.systole.control.cluster.report.PastFencing;
 import io.systole.control.cluster.report.ReportType;
 import io.systole.control.cluster.report.SchedulerNotice;
+import io.systole.control.cluster.report.ServiceReport;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
@@ -33,6 +35,7 @@ import io.systole.simulator.remedy.Fix;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,6 +101,21 @@ public final class Snapshot {
     /// Returns the report of this type from each cluster node that is online.
     public <T> List<HostReport<T>> hostReports(ReportType<T> type) {
         return reports.attributes().read(type, document, now);
+    }
+
+    /// Returns by VM the watches of the migrations that have begun on this host.
+    public Map<String, ArrivalWatch> arrivalWatches(NodeName source) {
+        if (!ServiceReport.isAnyWatching(reports.attributes())
+                || !CibValues.isOnline(document, source)) return Map.of();
+        var watches =
+                new LinkedHashMap<>(
+                        reports.attributes()
+                                .read(ServiceReport.TYPE, source, now)
+                                .current()
+                                .orElse(ServiceReport.EMPTY)
+                                .watches());
+        watches.values().removeIf(it -> !it.isValid(now));
+        return watches;
     }
 
     public synchronized Cib cib() {

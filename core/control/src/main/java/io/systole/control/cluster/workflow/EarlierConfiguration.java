@@ -3,6 +3,7 @@ package io.systole.control.cluster.workflow;
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.ClusterShutdown;
+import io.systole.cib.status.CutOffNote;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.IncompatibleHosts;
 import io.systole.control.cluster.edit.CibValues;
@@ -40,6 +41,8 @@ public final class EarlierConfiguration {
                     "definition-edited",
                     "disks-followed",
                     HardStop.ATTRIBUTE,
+                    CutOffNote.ATTRIBUTE,
+                    CutOffNote.NETWORK_LOST,
                     AutomaticRestarts.ATTRIBUTE,
                     IncompatibleHosts.ATTRIBUTE,
                     IncompatibleHosts.UNUSED_FEATURES);

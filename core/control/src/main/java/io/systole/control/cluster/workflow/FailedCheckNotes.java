@@ -1,6 +1,7 @@
 package io.systole.control.cluster.workflow;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.CutOffNote;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.cluster.edit.CibValues;
@@ -11,6 +12,7 @@ import io.systole.control.cluster.view.Snapshot;
 import io.systole.scheduler.migrationhistory.ArrivalMonitor;
 import io.systole.scheduler.service.ServiceHealth;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,7 +55,33 @@ public final class FailedCheckNotes {
     public static Element dismissed(Element document, String resource) {
         Element changed = document;
         for (String part : ResourceSettings.primitives(document, resource))
-            if (!CheckSettings.isRegular(document, part)) changed = without(changed, part);
+            changed =
+                    withoutBlame(
+                            CheckSettings.isRegular(document, part)
+                                    ? changed
+                                    : without(changed, part),
+                            part);
+        return changed;
+    }
+
+    /// Returns the CIB in which no host is avoided for what has happened to this VM.
+    static Element withoutBlame(Element document, String vm) {
+        Element changed = document;
+        for (String note : List.of(CutOffNote.ATTRIBUTE, CutOffNote.NETWORK_LOST))
+            if (ResourceSettings.value(changed, vm, note).isPresent())
+                changed = ResourceSettings.without(changed, vm, note);
+        for (FailedCheck it : noted(document))
+            if (it.resource().equals(vm) && it.blamesHost())
+                changed =
+                        with(
+                                changed,
+                                new FailedCheck(
+                                        vm,
+                                        it.host(),
+                                        it.at(),
+                                        FailedCheck.Occasion.OTHER,
+                                        it.hasRun(),
+                                        it.output()));
         return changed;
     }
 
@@ -110,6 +138,10 @@ public final class FailedCheckNotes {
     /// Whether a VM with a service check is moving, or has yet to be checked where it has arrived.
     public static boolean isAnyAwaited(ClusterView view, Collection<String> vms) {
         var observed = view.snapshot().observe();
+        if (view.snapshot().clusterNodes().stream()
+                .anyMatch(it ->
+                        !Collections.disjoint(view.snapshot().arrivalWatches(it).keySet(), vms)))
+            return true;
         return !view.isSettled()
                 && vms.stream()
                         .filter(it ->

@@ -140,6 +140,10 @@ public final class ForcedMigrations {
         return document;
     }
 
+    public static boolean isForced(Element document, NodeName source, String vm) {
+        return forcedVms(document, source).contains(vm);
+    }
+
     /// Whether any host lists a forced VM.
     static boolean exist(Element document) {
         return CibValues.clusterNodes(document).keySet().stream()

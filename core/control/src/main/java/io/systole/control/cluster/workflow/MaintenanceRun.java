@@ -1,6 +1,7 @@
 package io.systole.control.cluster.workflow;
 
 import io.systole.cib.document.Element;
+import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.edit.ResourceSettings;
@@ -432,6 +433,8 @@ public final class MaintenanceRun {
             case RETURNING ->
                     view.host(host) instanceof HostState.Active
                                     && view.isSettled(host)
+                                    && !FailedCheckNotes.isAnyAwaited(
+                                            view, ActiveOnHost.on(document, host))
                                     && view.allowsChange()
                             ? Optional.of(withState(document, host, State.DONE))
                             : Optional.empty();

@@ -46,6 +46,7 @@ public final class PendingChanges {
     /// `ClusterView.allowsChange` is false while a change would end a transition that should finish.
     private static Optional<Element> next(ClusterView view) {
         return FailedCheckNotes.due(view.snapshot())
+                .or(() -> DrainWithdrawal.due(view))
                 .or(() -> HardStop.due(view))
                 .or(() -> Restart.due(view))
                 .or(() -> RestartInPlace.due(view))

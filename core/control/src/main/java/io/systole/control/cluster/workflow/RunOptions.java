@@ -2,6 +2,7 @@ package io.systole.control.cluster.workflow;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.cluster.edit.CutOffNotes;
 import io.systole.control.cluster.report.HostPrechecks;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.InstanceName;
@@ -137,6 +138,10 @@ public record RunOptions(
     /// Lets the run continue although the VMs that have paused it are unhealthy.
     static Element tolerating(Element document) {
         Element changed = adding(document, TOLERATED, pausedFor(document));
+        // A host that has cut a VM off would do so again.
+        for (String vm : pausedFor(document))
+            if (!CutOffNotes.all(document).containsKey(vm))
+                changed = FailedCheckNotes.withoutBlame(changed, vm);
         for (NodeName host : MaintenanceRun.remaining(document))
             changed =
                     MaintenanceRun.changingHostState(

@@ -2,6 +2,7 @@ package io.systole.control.guest.definition;
 
 import io.systole.control.guest.definition.DomainHosts.Verb;
 import io.systole.model.AgentName;
+import io.systole.model.GuestCapability;
 import io.systole.model.GuestKind;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ public record Definition(
         long memory,
         int cpus,
         List<HostUse> uses,
+        List<GuestNetwork> networks,
         List<MigrationObstacle> obstacles,
         List<String> unchecked,
         Optional<StateCopy> stateCopy,
@@ -155,9 +157,9 @@ public record Definition(
                 .orElseThrow();
     }
 
-    /// Returns whether this is a PC under QEMU that does not report a panic of its kernel.
+    /// Returns whether this is a PC that does not report a panic of its kernel. The device is QEMU's, like the guest agent.
     public boolean lacksPanicDevice() {
-        return hypervisor().startsWith("qemu")
+        return guestKind().has(GuestCapability.GUEST_AGENT)
                 && text.contains("x86_64")
                 && !text.contains("<panic");
     }

@@ -59,6 +59,10 @@ final class DomainXml {
                 /* memory= */ bytes.getAsLong() >> 20,
                 Integer.parseInt(cpus),
                 uses.uses(),
+                below(domain, "devices", "interface")
+                        .flatMap(it -> GuestNetwork.ofInterface(it).stream())
+                        .distinct()
+                        .toList(),
                 uses.obstacles(),
                 uses.unchecked(),
                 StateCopy.in(domain),

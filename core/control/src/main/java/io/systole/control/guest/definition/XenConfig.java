@@ -51,6 +51,7 @@ final class XenConfig {
                     "(?:^|,)\\s*(?:vdev=|ioemu:)?((?:xvd|hd|sd)[a-z]{1,2}\\d*)\\s*(?:[,:]|$)");
 
     private static final Pattern BRIDGE = Pattern.compile("(?:^|,)\\s*bridge\\s*=\\s*([\\w.:-]+)");
+    private static final Pattern VLAN = Pattern.compile("(?:^|,)\\s*vlan\\s*=\\s*([\\w/-]+)");
     private static final Pattern NAME =
             Pattern.compile("(?m)^\\h*name\\h*=\\h*[\"']([^\"'%\\n]*)[\"']\\h*(?:[#;].*)?$");
 
@@ -87,6 +88,10 @@ final class XenConfig {
                 Long.parseLong(memory),
                 Integer.parseInt(cpus),
                 uses(settings),
+                settings.getOrDefault("vif", List.of()).stream()
+                        .flatMap(XenConfig::networks)
+                        .distinct()
+                        .toList(),
                 obstacles(settings),
                 settings.getOrDefault("disk", List.of()).stream()
                         .flatMap(it -> describeRemote(it).stream())
@@ -171,6 +176,20 @@ final class XenConfig {
                     .results()
                     .forEach(it -> uses.add(new HostUse(Role.BRIDGE, it.group(1))));
         return uses.stream().distinct().toList();
+    }
+
+    /// Of a range of VLANs, only the ends count.
+    private static Stream<GuestNetwork> networks(String vif) {
+        return BRIDGE.matcher(vif)
+                .results()
+                .flatMap(bridge ->
+                        GuestNetwork.of(
+                                GuestNetwork.Kind.BRIDGE,
+                                bridge.group(1),
+                                VLAN.matcher(vif)
+                                        .results()
+                                        .flatMap(it -> Stream.of(it.group(1).split("\\D+"))))
+                                .stream());
     }
 
     private static List<MigrationObstacle> obstacles(Map<String, List<String>> settings) {

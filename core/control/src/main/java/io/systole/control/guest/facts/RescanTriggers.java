@@ -6,6 +6,7 @@ import io.systole.cib.status.HostFact;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.PublishedFacts;
 import io.systole.model.NodeName;
 import java.util.HashSet;
 import java.util.Set;

@@ -5,6 +5,7 @@ import io.systole.cib.status.HostFact;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.PublishedFacts;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.MigrationState;

@@ -5,8 +5,11 @@ import io.systole.cib.status.OperationHistories;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.edit.MigrationRule;
+import io.systole.control.cluster.edit.PublishedFacts;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
+import io.systole.scheduler.hostfact.SuspectedHost;
+import io.systole.scheduler.hostfact.UnfitHosts;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.observe.RunningMigration.Obstacle;
@@ -14,6 +17,7 @@ import io.systole.scheduler.transfer.UrgentWork;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Decides whether a change in the cluster aborts a running migration. Pacemaker's controller plans nothing while an operation
 /// runs, so a long migration would delay each fencing and recovery.
@@ -70,6 +74,24 @@ public final class AbortPolicy {
     public static boolean isCancelled(String primitive, NodeName source, Element document) {
         return MigrationRule.isRequested(document, primitive, source)
                 || Drain.cancelled(document, source).contains(primitive);
+    }
+
+    /// Returns whether the service might fail on the target. A VM that is cut off already has nothing to lose.
+    static boolean isTargetSuspected(RunningMigration migration, Snapshot cluster) {
+        String vm = migration.resource();
+        Predicate<NodeName> lacksNetwork =
+                host -> PublishedFacts.networkDefects(cluster.document(), host).containsKey(vm);
+        List<SuspectedHost> suspects = cluster.observe().suspectedHosts();
+        return (lacksNetwork.test(migration.target())
+                        || SuspectedHost.stopAll(suspects)
+                        || SuspectedHost.hosts(suspects).contains(migration.target()))
+                && !lacksNetwork.test(migration.source())
+                && suspects.stream()
+                        .noneMatch(it -> it.vm().equals(vm) && it.host().equals(migration.source()))
+                && !CibValues.attribute(cluster.document(), migration.source(), UnfitHosts.FORCED)
+                        .map(it -> List.of(it.split(",")))
+                        .orElse(List.of())
+                        .contains(vm);
     }
 
     /// Returns the migrations whose `migrate_to` is running, in the order of the CIB.

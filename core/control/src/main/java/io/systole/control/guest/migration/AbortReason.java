@@ -10,6 +10,9 @@ public sealed interface AbortReason {
     /// An operator has run `systole cancel`.
     record Cancelled() implements AbortReason {}
 
+    /// Since it has begun, the target has lost the VM's network, or has broken another service.
+    record TargetSuspected() implements AbortReason {}
+
     /// Urgent work, such as a fencing, can't begin while the migration runs.
     record Delays(UrgentWork work) implements AbortReason {}
 
@@ -28,6 +31,8 @@ public sealed interface AbortReason {
     /// @param key the transition key of the `migrate_to`
     default MigrationReport report(String key) {
         return switch (this) {
+            case TargetSuspected _ ->
+                    new MigrationReport.Aborted(key, "it was aborted, because " + describe());
             case Cancelled _ -> new MigrationReport.Aborted(key, describe());
             case Delays(var work) ->
                     new MigrationReport.Aborted(key, "it was aborted for " + work.describe());
@@ -38,6 +43,7 @@ public sealed interface AbortReason {
     /// Returns the reason as a clause.
     default String describe() {
         return switch (this) {
+            case TargetSuspected() -> "its service might not answer on the target";
             case Cancelled() -> "it was cancelled";
             case Delays(var work) -> work.describe() + " waits for it";
             // The suggested value is a fifth above the measured pause, in whole seconds.

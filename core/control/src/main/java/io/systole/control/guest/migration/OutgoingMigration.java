@@ -69,6 +69,8 @@ final class OutgoingMigration {
     /// Whether an operator has cancelled the migration since it began.
     private boolean isCancelled;
 
+    private boolean isTargetSuspected;
+
     /// The work for which earlier attempts have been aborted.
     private List<UrgentWork> earlierAborts = List.of();
 
@@ -179,6 +181,7 @@ final class OutgoingMigration {
         mayAbort = mayEndAtTimeout && obstacle.isEmpty();
         timeout = now.observe().timeout(migration);
         isCancelled = !wasCancelled && AbortPolicy.isCancelled(migration, now);
+        isTargetSuspected = AbortPolicy.isTargetSuspected(migration, now);
     }
 
     /// Returns whether the source has a section for histories. It has none in the middle of a rewrite, and after a restart of
@@ -206,6 +209,7 @@ final class OutgoingMigration {
     /// the approaching timeout. Blocked work may have to wait for the [#GRACE]; a cancellation does not.
     private Optional<AbortReason> reasonToAbort(Optional<Hypervisor.Copying> job, Instant now) {
         if (isCancelled) return Optional.of(new AbortReason.Cancelled());
+        if (isTargetSuspected) return Optional.of(new AbortReason.TargetSuspected());
         return AbortPolicy.reason(blocked, earlierAborts, now)
                 .filter(_ -> !beginOrContinueGrace(job, now))
                 .or(() -> job.filter(it -> convergence.isHopeless(it, now)).map(this::tooBusy))

@@ -102,6 +102,7 @@ public final class VmFindings {
                 if (result instanceof PrecheckResult.Lacks(var vm, var kind, var subject))
                     new MigrationProblem(vm, host, kind, subject)
                             .asFact()
+                            .filter(it -> !it.defect().isSuspicion())
                             .ifPresent(it ->
                                     defects.computeIfAbsent(vm, _ -> new LinkedHashMap<>())
                                             .putIfAbsent(host, it));

@@ -5,7 +5,7 @@ import io.systole.cib.status.HostFact;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
-import io.systole.control.guest.facts.PublishedFacts;
+import io.systole.control.cluster.edit.PublishedFacts;
 import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.NodeName;
 import java.time.Instant;

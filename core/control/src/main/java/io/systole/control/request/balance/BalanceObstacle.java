@@ -13,7 +13,7 @@ enum BalanceObstacle {
     RESTING("was moved in the last two hours"),
     FAILED_BEFORE("failed to migrate in the last day"),
     NOT_ALLOWED("may not run on the other hosts, or is held where it is"),
-    FAILS_CHECK("lacks a definition, disk or bridge on the other hosts"),
+    FAILS_CHECK("lacks a definition, disk or bridge on the other hosts, or was cut off there"),
     INTERRUPTS("would interrupt a resource"),
     COMPANIONS("would take other VMs along that may not move, or would fill the target"),
     PREFERS_HOST(

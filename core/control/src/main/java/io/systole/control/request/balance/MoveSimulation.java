@@ -1,7 +1,9 @@
 package io.systole.control.request.balance;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.CutOffNote;
 import io.systole.control.cluster.edit.MigrationRule;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
@@ -31,7 +33,15 @@ record MoveSimulation(
 
     boolean failsPrecheck() {
         return requested.reports().prechecks().problems().stream()
-                .anyMatch(it -> it.blocks() && migrates(it.resource(), it.host()));
+                        .anyMatch(it -> it.blocks() && migrates(it.resource(), it.host()))
+                || impact.live().stream()
+                        .anyMatch(it ->
+                                ResourceSettings.value(
+                                                requested.document(),
+                                                it.resource(),
+                                                CutOffNote.NETWORK_LOST)
+                                        .filter(it.to()::isSame)
+                                        .isPresent());
     }
 
     /// Returns the cluster after the migrations have ended and their requests are removed.

@@ -1,10 +1,14 @@
 package io.systole.control.request.service;
 
 import io.systole.cib.status.ClusterShutdown;
+import io.systole.cib.status.CutOffNote;
 import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.HostFact;
 import io.systole.cib.status.MigrationRoute;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.CutOffNotes;
 import io.systole.control.cluster.edit.DependencyGraph;
+import io.systole.control.cluster.edit.PublishedFacts;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.model.NodeName;
@@ -33,12 +37,15 @@ final class CheckedVms {
     private final Map<String, List<PrimitiveState>> states = new HashMap<>();
     private final Map<String, FailedCheck> notes = new HashMap<>();
     private final Set<NodeName> lost = new HashSet<>();
+    private final Map<NodeName, Map<String, HostFact.Unfit>> networkDefects = new HashMap<>();
+    private final Map<String, CutOffNote> cutOffs;
     private @Nullable DependencyGraph graph;
     private @Nullable Boolean doMostFail;
 
     CheckedVms(Snapshot cluster, Map<String, CheckSettings> checks) {
         this.cluster = cluster;
         this.checks = checks;
+        this.cutOffs = CutOffNotes.all(cluster.document());
         cluster.observe()
                 .primitives()
                 .forEach(it -> states.computeIfAbsent(it.id(), _ -> new ArrayList<>()).add(it));
@@ -64,8 +71,12 @@ final class CheckedVms {
                 .flatMap(it ->
                         it.migration() instanceof MigrationState.Copying
                                 ? it.migration().route().map(MigrationRoute::source)
-                                : Optional.of(it.nodes().getFirst())
-                                        .filter(_ -> it.nodes().size() == 1 && !isMigrating(it)));
+                                : it.migration() instanceof MigrationState.AwaitingArrival
+                                        ? it.migration().route().map(MigrationRoute::target)
+                                        : Optional.of(it.nodes().getFirst())
+                                                .filter(_ ->
+                                                        it.nodes().size() == 1
+                                                                && !isMigrating(it)));
     }
 
     /// Whether the former guest has ended. That is not known while the hosts are probed after a clean-up.
@@ -93,6 +104,30 @@ final class CheckedVms {
 
     private static boolean isPending(PrimitiveState state, Task task) {
         return state.pending().filter(it -> it.task().equals(task)).isPresent();
+    }
+
+    boolean isMigrating(String vm) {
+        return state(vm).filter(CheckedVms::isMigrating).isPresent();
+    }
+
+    /// Whether the cluster may have more urgent work than migrations.
+    boolean isRecovering() {
+        return lost.stream().anyMatch(it -> !CibValues.hasLeft(cluster.document(), it))
+                || cluster.observe().primitives().stream().anyMatch(PrimitiveState::failed)
+                || !cluster.observe().unconfirmedFailures().isEmpty();
+    }
+
+    /// Returns what the host has reported against the VM's network.
+    Optional<HostFact.Unfit> networkDefect(String vm, NodeName host) {
+        return Optional.ofNullable(
+                networkDefects
+                        .computeIfAbsent(
+                                host, _ -> PublishedFacts.networkDefects(cluster.document(), host))
+                        .get(vm));
+    }
+
+    CutOffNote cutOff(String vm) {
+        return cutOffs.getOrDefault(vm, CutOffNote.NONE);
     }
 
     private static boolean isMigrating(PrimitiveState state) {
@@ -125,6 +160,8 @@ final class CheckedVms {
             return Optional.of("it is being stopped");
         if (cluster.observe().storageOutages().stream().anyMatch(it -> it.users().contains(vm)))
             return Optional.of("its storage does not answer");
+        Optional<HostFact.Unfit> defect = networkDefect(vm, state.nodes().getFirst());
+        if (defect.isPresent()) return defect.map(it -> it.describe("on its host"));
         return graph().startsAfter(vm)
                 .filter(it -> isFailing.test(it) || isUnavailable(it, now))
                 .findFirst()

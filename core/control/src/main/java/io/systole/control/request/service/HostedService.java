@@ -1,15 +1,18 @@
 package io.systole.control.request.service;
 
+import io.systole.cib.status.CutOffNote;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.cluster.report.ServiceObservation;
 import io.systole.control.cluster.report.ServiceState;
 import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.model.NameList;
+import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,6 +29,7 @@ final class HostedService {
     private final Deque<Instant> notedAt = new ArrayDeque<>();
     private ServiceState state = new ServiceState.Undecided();
     private Optional<FailedCheck> note = Optional.empty();
+    private final Instant began;
     private Instant upSince;
     private Instant triedAt = Instant.MIN;
     private boolean isBlind;
@@ -35,6 +39,7 @@ final class HostedService {
         this.vm = vm;
         this.peers = peers;
         this.upSince = now;
+        this.began = now;
     }
 
     /// Call this for each attempt of this host.
@@ -67,6 +72,10 @@ final class HostedService {
             if (passesElsewhere(now.minusSeconds(1))) timer.passed(now.minus(lag(check)));
         }
         state = ServiceState.of(own, isBlind, peers.about(vm, Instant.MIN));
+        // The other hosts have yet to try it here.
+        if (state.equals(new ServiceState.Up(/* isWitnessed= */ false))
+                && present.filter(FailedCheck::isCutOff).isPresent()
+                && now.isBefore(began.plus(lag(check)))) state = new ServiceState.Undecided();
         if (!(state instanceof ServiceState.Up)) upSince = now;
         return switch (state) {
             case ServiceState.Undecided _ -> present;
@@ -75,9 +84,11 @@ final class HostedService {
                     replaced(
                             new FailedCheck(
                                     vm,
-                                    it.host(),
+                                    isWatched() ? own.host() : it.host(),
                                     it.since(),
-                                    FailedCheck.Occasion.REGULAR,
+                                    isWatched()
+                                            ? FailedCheck.Occasion.MIGRATION
+                                            : FailedCheck.Occasion.REGULAR,
                                     /* hasRun= */ true,
                                     it.result().output()),
                             now);
@@ -113,6 +124,33 @@ final class HostedService {
         };
     }
 
+    private boolean isWatched() {
+        return peers.watches().containsKey(vm);
+    }
+
+    /// Returns on which hosts the VM counts as cut off by its migration. Call this after [#judge].
+    ///
+    /// @param failure what that has returned
+    /// @param isSettled false while a pass may be from another host of the VM
+    CutOffNote cutOff(
+            NodeName self, CutOffNote present, Optional<FailedCheck> failure, boolean isSettled) {
+        if (state instanceof ServiceState.CutOff) {
+            if (present.origin().equals(Optional.of(self))) return present.withoutOrigin();
+            var watch = Optional.ofNullable(peers.watches().get(vm));
+            return watch.isPresent() || present.origin().isPresent()
+                    ? present.with(
+                            self,
+                            watch.filter(it -> !it.getValue().isForced()).map(Map.Entry::getKey))
+                    : present;
+        }
+        if (present.hosts().isEmpty()) return present;
+        if (isSettled && state.equals(new ServiceState.Up(/* isWitnessed= */ true)))
+            return present.without(self);
+        return failure.filter(FailedCheck::isCutOff).isPresent()
+                ? present
+                : present.withoutOrigin();
+    }
+
     private boolean passesElsewhere(Instant after) {
         return peers.about(vm, after).stream().anyMatch(ServiceObservation::passes);
     }
@@ -130,11 +168,10 @@ final class HostedService {
 
     /// A note of the same kind stays, because it has the time and the occasion at which the failure began.
     private Optional<FailedCheck> replaced(FailedCheck found, Instant now) {
-        boolean isOutside = found.occasion() == FailedCheck.Occasion.OUTSIDE;
         return note.filter(it ->
                         (it.hasRun()
-                                        && (it.occasion() == FailedCheck.Occasion.OUTSIDE)
-                                                == isOutside)
+                                        && it.isCutOff() == found.isCutOff()
+                                        && (!it.isCutOff() || it.host().equals(found.host())))
                                 || (isFlapping() && notedAt.getLast().plus(CALM).isAfter(now)))
                 .or(() -> Optional.of(found));
     }

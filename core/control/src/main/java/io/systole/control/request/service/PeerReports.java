@@ -2,6 +2,7 @@ package io.systole.control.request.service;
 
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.report.ArrivalWatch;
 import io.systole.control.cluster.report.ServiceObservation;
 import io.systole.control.cluster.report.ServiceReport;
 import io.systole.model.NodeName;
@@ -27,8 +28,10 @@ final class PeerReports {
 
     private final NodeName self;
     private final Map<NodeName, Seen> seen = new LinkedHashMap<>();
+    private final Map<String, Map.Entry<NodeName, ArrivalWatch>> watches = new LinkedHashMap<>();
     private Optional<Instant> troubleSince = Optional.empty();
     private Instant readAt = Instant.EPOCH;
+    private Instant alertedAt = Instant.EPOCH;
 
     PeerReports(NodeName self) {
         this.self = self;
@@ -47,10 +50,42 @@ final class PeerReports {
                         .anyMatch(it -> !it.passes());
         troubleSince = isAnyFailing ? Optional.of(troubleSince.orElse(now)) : Optional.empty();
         readAt = now;
+        watches.clear();
+        seen.forEach((host, it) ->
+                it.report
+                        .watches()
+                        .forEach((vm, watch) -> {
+                            if (!host.equals(self) && watch.isValid(now))
+                                watches.put(vm, Map.entry(host, watch));
+                        }));
+    }
+
+    /// Has the reports read often for some seconds.
+    void expectNews(Instant now) {
+        alertedAt = now;
+    }
+
+    /// Returns by VM the valid watches of other hosts, each with its host.
+    Map<String, Map.Entry<NodeName, ArrivalWatch>> watches() {
+        return watches;
+    }
+
+    boolean isAnyWatching() {
+        return seen.values().stream()
+                .flatMap(it -> it.report.watches().values().stream())
+                .anyMatch(it -> it.isValid(readAt));
+    }
+
+    /// Whether the host has yet to say how a VM has arrived there.
+    boolean owesVerdict(NodeName host, String vm) {
+        return of(host).filter(it -> !it.arrived().contains(vm)).isPresent();
     }
 
     boolean isDue(Instant now) {
-        return isAnyFailing() || Duration.between(readAt, now).abs().toSeconds() >= 5;
+        return isAnyFailing()
+                || isAnyWatching()
+                || Duration.between(alertedAt, now).abs().toSeconds() < 5
+                || Duration.between(readAt, now).abs().toSeconds() >= 5;
     }
 
     boolean isAnyFailing() {

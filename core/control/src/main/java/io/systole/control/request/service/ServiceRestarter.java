@@ -2,6 +2,7 @@ package io.systole.control.request.service;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.QuorateWriter;
 import io.systole.control.cluster.report.DaemonReports;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.AutomaticRestarts;

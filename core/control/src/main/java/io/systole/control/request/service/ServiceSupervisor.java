@@ -1,9 +1,12 @@
 package io.systole.control.request.service;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.CutOffNote;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.CibStore;
+import io.systole.control.QuorateWriter;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.CutOffNotes;
 import io.systole.control.cluster.report.DaemonReports;
 import io.systole.control.cluster.report.ServiceObservation;
 import io.systole.control.cluster.report.ServiceReport;
@@ -13,7 +16,9 @@ import io.systole.control.cluster.view.UnfinishedMigrations;
 import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.cluster.workflow.FailedCheckNotes;
 import io.systole.control.cluster.workflow.HardStop;
+import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.model.NodeName;
+import io.systole.model.Policy;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// also notes failures in the CIB, and begins restarts: only their own host can ask the hypervisor why a guest is silent.
 /// Not thread-safe.
 public final class ServiceSupervisor {
-    /// The pause between two calls of [#update].
+    /// The usual pause between two calls of [#update].
     public static final Duration PAUSE = Duration.ofSeconds(1);
 
     /// After a longer time without a call, or a step of the clock, nothing is known about the time in between.
@@ -47,6 +52,7 @@ public final class ServiceSupervisor {
     private final PeerReports peers;
     private final GuestTerminator terminator;
     private final ServiceRestarter restarter;
+    private final AgentWatches agents;
     private final Map<String, ServiceWatch> watches = new LinkedHashMap<>();
 
     private @Nullable Element configuration;
@@ -56,6 +62,7 @@ public final class ServiceSupervisor {
     private Instant updatedAt = Instant.EPOCH;
     private Instant listenedAt = Instant.EPOCH;
     private ServiceReport published = ServiceReport.EMPTY;
+    private List<PrecheckResult> defects = List.of();
 
     /// @param snapshots gives the present CIB and time
     public ServiceSupervisor(
@@ -73,6 +80,7 @@ public final class ServiceSupervisor {
         this.status = status;
         this.log = log;
         peers = new PeerReports(self);
+        agents = new AgentWatches(self, host, peers);
         terminator = new GuestTerminator(self, host, log);
         restarter = new ServiceRestarter(writer, terminator, reports, log);
     }
@@ -83,6 +91,16 @@ public final class ServiceSupervisor {
                 || !HardStop.marked(document).isEmpty();
     }
 
+    /// Returns the time until the next call of [#update]. It is short while a migration waits for its watch.
+    public Duration pause() {
+        return peers.isAnyWatching() ? PAUSE.dividedBy(4) : PAUSE;
+    }
+
+    /// Returns the VMs that this host alone no longer reaches.
+    public List<PrecheckResult> defects() {
+        return defects;
+    }
+
     /// Call this periodically while the CIB is up to date.
     public void update() {
         Snapshot present = snapshots.get();
@@ -91,11 +109,13 @@ public final class ServiceSupervisor {
         try {
             boolean isRead = peers.isDue(now);
             if (isRead) peers.update(host.reports(), present.document(), now);
-            readConfiguration(present.document());
+            readConfiguration(present.document(), now);
             Optional<String> error = Optional.empty();
             try {
-                if (!watches.isEmpty() || !hardStops.isEmpty() || restarter.isBusy())
-                    error = supervise(present);
+                if (agents.notice(present, checks.keySet())
+                        || !watches.isEmpty()
+                        || !hardStops.isEmpty()
+                        || restarter.isBusy()) error = supervise(present);
                 else vms = null;
             } finally {
                 updatedAt = now;
@@ -111,13 +131,14 @@ public final class ServiceSupervisor {
         }
     }
 
-    private void readConfiguration(Element document) {
+    private void readConfiguration(Element document, Instant now) {
         Element present = document.child("configuration").orElse(document);
         if (present == configuration) return;
 
         configuration = present;
         checks = CheckSettings.all(document);
         hardStops = HardStop.marked(document);
+        if (!checks.isEmpty()) peers.expectNews(now);
         watches.entrySet()
                 .removeIf(it ->
                         !checks.containsKey(it.getKey())
@@ -141,7 +162,8 @@ public final class ServiceSupervisor {
         Instant now = present.now();
         watchReboots(now);
         boolean hasGap = Duration.between(updatedAt, now).abs().compareTo(GAP) > 0;
-        var notes = new LinkedHashMap<String, Optional<FailedCheck>>();
+        var notes = agents.advance(current, checks.keySet(), now);
+        var cutOffs = new LinkedHashMap<String, CutOffNote>();
         var due = new LinkedHashMap<String, RestartTimer>();
         watches.forEach((vm, watch) -> {
             if (hasGap) watch.interrupt(now);
@@ -154,6 +176,10 @@ public final class ServiceSupervisor {
 
             Optional<FailedCheck> note = service.judge(own, check(vm), current.note(vm), now);
             if (!note.equals(current.note(vm))) notes.put(vm, note);
+            CutOffNote cutOff =
+                    service.cutOff(self, current.cutOff(vm), note, watch.isSettled(current, now));
+            if (!cutOff.equals(current.cutOff(vm)) && current.cluster.policy() == Policy.CONTINUITY)
+                cutOffs.put(vm, cutOff);
             if (check(vm)
                     .restartAfter()
                     .filter(it -> service.isRestartDue(own, it, current, now))
@@ -161,7 +187,7 @@ public final class ServiceSupervisor {
         });
         Optional<String> error = terminator.update(current, hardStops, now);
         restarter.proceed(current, present);
-        if (!notes.isEmpty()) write(notes, present);
+        if (!notes.isEmpty() || !cutOffs.isEmpty()) write(notes, cutOffs, present);
         // One at a time, because each changes the plan of the next.
         if (!due.isEmpty())
             restarter.begin(
@@ -183,9 +209,14 @@ public final class ServiceSupervisor {
         host.watchReboots(restartable);
     }
 
-    private void write(Map<String, Optional<FailedCheck>> notes, Snapshot present)
+    private void write(
+            Map<String, Optional<FailedCheck>> notes,
+            Map<String, CutOffNote> cutOffs,
+            Snapshot present)
             throws IOException {
         Element changed = present.document();
+        for (var it : cutOffs.entrySet())
+            changed = CutOffNotes.with(changed, it.getKey(), it.getValue());
         for (var it : notes.entrySet())
             changed =
                     it.getValue().isPresent()
@@ -193,7 +224,9 @@ public final class ServiceSupervisor {
                             : FailedCheckNotes.without(changed, it.getKey());
         // A failed `migration-check` that is still in a history would be noted again at once.
         changed = FailedCheckNotes.due(present.with(changed)).orElse(changed);
-        if (FailedCheckNotes.noted(changed).equals(FailedCheckNotes.noted(present.document()))
+        if ((cutOffs.isEmpty()
+                        && FailedCheckNotes.noted(changed)
+                                .equals(FailedCheckNotes.noted(present.document())))
                 || !new UnfinishedMigrations(present).endangers(changed).isEmpty()) return;
         if (writer.commit(present, changed, "the note of a failed check"))
             notes.forEach((vm, note) ->
@@ -207,16 +240,23 @@ public final class ServiceSupervisor {
         var observations = new LinkedHashMap<String, ServiceObservation>();
         var left = new ArrayList<String>();
         var kept = new LinkedHashMap<String, String>();
+        var announced = new LinkedHashMap<>(agents.announcements());
+        var arrived = new ArrayList<>(agents.arrivedWell().toList());
+        var unreached = new ArrayList<PrecheckResult>();
         ServiceObservation passing = ServiceObservation.passing(self);
         watches.forEach((vm, watch) -> {
             watch.observation().ifPresent(it -> observations.put(vm, it.passes() ? passing : it));
             if (watch.hasLeftWell()) left.add(vm);
+            watch.announcement().ifPresent(it -> announced.put(vm, it));
+            if (watch.hasArrivedWell(present.now())) arrived.add(vm);
+            watch.defect(check(vm), present.now()).ifPresent(unreached::add);
             watch.hosted()
                     .filter(_ -> check(vm).restartAfter().isPresent())
                     .flatMap(it -> it.timer.obstacle())
                     .or(() -> restarter.refusal(vm))
                     .ifPresent(it -> kept.put(vm, it));
         });
+        defects = unreached;
         var report =
                 new ServiceReport(
                         peers.isAnyFailing()
@@ -225,7 +265,9 @@ public final class ServiceSupervisor {
                         host.commands(),
                         observations,
                         left,
-                        kept);
+                        kept,
+                        announced,
+                        arrived);
         if (report.equals(published)
                 && !(isRead
                         && peers.of(self)

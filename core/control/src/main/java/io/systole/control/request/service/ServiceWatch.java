@@ -1,15 +1,25 @@
 package io.systole.control.request.service;
 
+import io.systole.cib.status.HostFact;
+import io.systole.control.cluster.report.ArrivalWatch;
+import io.systole.control.cluster.report.MigrationProblem;
 import io.systole.control.cluster.report.ServiceObservation;
 import io.systole.control.cluster.workflow.CheckSettings;
+import io.systole.control.cluster.workflow.ServiceCheck;
+import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.model.NodeName;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// Follows one VM with a regular check from host to host, and gives this host its part: to judge the service, to witness it, or
 /// none. Not thread-safe.
 final class ServiceWatch {
+    /// After a migration, other hosts have replaced their earlier results within this time.
+    private static final Duration SETTLING = Duration.ofSeconds(4);
+
     final String spec;
     private final NodeName self;
     private final ServiceHost host;
@@ -27,6 +37,17 @@ final class ServiceWatch {
     private Optional<NodeName> source = Optional.empty();
 
     private Instant awayAt = Instant.MIN;
+    private Instant movedAt = Instant.EPOCH;
+
+    /// Whether the service was up here before its present migration, and whether another host reached it.
+    private boolean wasUp;
+
+    private boolean wasWitnessed;
+    private Optional<Departure> departure = Optional.empty();
+    private Optional<ArrivalWatch> announcement = Optional.empty();
+
+    /// Since when this host alone has failed to reach another's VM.
+    private Optional<Instant> aloneSince = Optional.empty();
 
     ServiceWatch(
             NodeName self, ServiceHost host, String vm, CheckSettings check, PeerReports peers) {
@@ -51,6 +72,49 @@ final class ServiceWatch {
         return hasLeftWell.getAsBoolean();
     }
 
+    Optional<ArrivalWatch> announcement() {
+        return announcement;
+    }
+
+    /// Whether the VM has passed the watch of the host from which it has come.
+    boolean hasArrivedWell(Instant now) {
+        return hosted.isPresent()
+                && Optional.ofNullable(peers.watches().get(vm))
+                        .filter(it -> it.getValue().stage() == ArrivalWatch.Stage.REACHED)
+                        .isPresent()
+                && !now.isBefore(movedAt.plus(ArrivalWatch.LENGTH))
+                && (attempts.hasPassedWatch()
+                        || (!now.isBefore(
+                                        movedAt.plus(ArrivalWatch.LENGTH).plus(ServiceCheck.LIMIT))
+                                && isWitnessed()));
+    }
+
+    /// Returns why the VM should not migrate here. The hosts see the end of a failure at different times, so that takes a while.
+    Optional<PrecheckResult> defect(CheckSettings check, Instant now) {
+        return aloneSince
+                .filter(it -> it.plus(AttemptSeries.longestAge(check)).isBefore(now))
+                .flatMap(_ -> observation())
+                .map(it ->
+                        new PrecheckResult.Lacks(
+                                vm, MigrationProblem.Kind.SERVICE_UNREACHED, it.result().output()));
+    }
+
+    /// Whether the hosts' results are about the place where the VM now runs.
+    boolean isSettled(CheckedVms vms, Instant now) {
+        return vms.host(vm).isPresent()
+                && !vms.isMigrating(vm)
+                && Duration.between(movedAt, now).abs().compareTo(SETTLING) >= 0;
+    }
+
+    private boolean passes() {
+        return observation().filter(ServiceObservation::passes).isPresent();
+    }
+
+    private boolean isWitnessed() {
+        return peers.about(vm, Instant.MIN).stream()
+                .anyMatch(it -> it.passes() && !home.equals(Optional.of(it.host())));
+    }
+
     /// Call this if the daemon has stood still, so that nothing is known of the time in between.
     void interrupt(Instant now) {
         attempts.end();
@@ -58,6 +122,50 @@ final class ServiceWatch {
     }
 
     void advance(CheckSettings check, CheckedVms vms, Instant now) {
+        if (wasUp
+                && (vms.isMigrating(vm)
+                        || vms.host(vm).filter(it -> !it.equals(self)).isPresent())) {
+            departure = Optional.of(new Departure(self, vm, wasWitnessed, vms.cluster.document()));
+            wasUp = false;
+        }
+        attempt(check, vms, now);
+        announcement =
+                departure
+                        .filter(_ -> !check.isPaused(now))
+                        .flatMap(it ->
+                                it.advance(
+                                        vms,
+                                        peers,
+                                        passes()
+                                                || (now.isAfter(movedAt.plus(SETTLING))
+                                                        && isWitnessed()),
+                                        now));
+        if (announcement.isEmpty()) departure = Optional.empty();
+        if (hosted.isEmpty()) wasUp = false;
+        else if (isSettled(vms, now)) {
+            wasWitnessed = isWitnessed();
+            wasUp = passes() || wasWitnessed;
+        }
+        // A host may reach only its own guests, as behind NAT.
+        if (vms.networkDefect(vm, self)
+                .filter(it -> it.defect() == HostFact.Defect.UPLINK_LOST)
+                .isPresent()) attempts.setReached(false);
+        else if (passes() && (hosted.isEmpty() || wasWitnessed) && isSettled(vms, now))
+            attempts.setReached(true);
+        aloneSince = failsAlone() ? aloneSince.or(() -> Optional.of(now)) : Optional.empty();
+    }
+
+    private boolean failsAlone() {
+        if (hosted.isPresent()
+                || observation()
+                        .filter(it ->
+                                it.isConfirmed() && it.hasReached() && it.result().hasFailed())
+                        .isEmpty()) return false;
+        List<ServiceObservation> others = peers.about(vm, Instant.MIN);
+        return !others.isEmpty() && others.stream().allMatch(ServiceObservation::passes);
+    }
+
+    private void attempt(CheckSettings check, CheckedVms vms, Instant now) {
         Optional<NodeName> present = vms.host(vm);
         if (vms.hasEnded(vm) || check.isPaused(now)) {
             home = Optional.empty();
@@ -67,7 +175,11 @@ final class ServiceWatch {
         else if (!present.equals(home)) moveTo(present.get(), check, now);
         if (hosted.isEmpty() && present.isPresent()) awayAt = now;
         if (hosted.isEmpty()
-                && !(allowsWitness && home.isPresent() && peers.isAsked(vm, home.get()))) {
+                && !(allowsWitness
+                        && home.isPresent()
+                        && (departure.isPresent()
+                                || vms.cutOff(vm).origin().isPresent()
+                                || peers.isAsked(vm, home.get())))) {
             attempts.end();
             return;
         }
@@ -89,7 +201,11 @@ final class ServiceWatch {
         source = home;
         home = Optional.of(next);
         hosted = home.filter(self::equals).map(_ -> new HostedService(host, vm, peers, now));
-        // As a witness this host has had another way to the guest.
-        if (hosted.isPresent()) attempts.end();
+        if (source.isEmpty()) attempts.end();
+        else {
+            movedAt = now;
+            attempts.watchArrival(now);
+            peers.expectNews(now);
+        }
     }
 }

@@ -45,8 +45,13 @@ public final class HostStateText {
                     "%s is back in service. Still on the way back: %s."
                             .formatted(host, String.join(", ", missing));
             case HostState.Draining(var remaining) when remaining.isEmpty() ->
-                    "%s is drained%s. Nothing runs there, but the cluster is still busy."
-                            .formatted(host, reason);
+                    "%s is drained%s. Nothing runs there, but %s."
+                            .formatted(
+                                    host,
+                                    reason,
+                                    view.isSettled()
+                                            ? "the VMs that have left are still being watched"
+                                            : "the cluster is still busy");
             case HostState.Draining(var remaining) ->
                     "%s is being drained%s. Still there: %s."
                             .formatted(host, reason, String.join(", ", remaining));

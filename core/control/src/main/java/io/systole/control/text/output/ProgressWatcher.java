@@ -1,9 +1,12 @@
 package io.systole.control.text.output;
 
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.assessment.status.SuspicionText;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.CutOffNotes;
 import io.systole.control.cluster.report.LeftoverDomain;
 import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.workflow.DrainWithdrawal;
 import io.systole.control.cluster.workflow.FailedCheckNotes;
 import io.systole.control.past.history.ClusterEvent;
 import io.systole.control.request.change.Progress;
@@ -12,13 +15,16 @@ import io.systole.control.request.execution.OperatedCluster.Event;
 import io.systole.control.text.format.WaitingText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Waits until a request has reached its goal. Meanwhile it reports events, and makes the follow-up changes that are due.
 public final class ProgressWatcher {
@@ -82,12 +88,24 @@ public final class ProgressWatcher {
             reportLeftovers();
             reportEvents();
             // A follow-up change gives the cluster new work, so the goal must be tested again.
-            boolean isOver = !isChanged && !(progress instanceof Progress.UnderWay);
+            boolean isOver =
+                    !isChanged && !(progress instanceof Progress.UnderWay) && !awaitsRescue(view);
             if (isOver) return progress;
             if (cluster.now().isAfter(deadline)) return new Progress.UnderWay(lastObstacle);
             if (lastObstacle.isEmpty()) reportWaiting();
             cluster.pause();
         }
+    }
+
+    /// Whether a migration has cut a VM off during the wait, and the cluster is not done with that.
+    private boolean awaitsRescue(ClusterView view) {
+        if (failedChecks.isEmpty()) return false;
+        var cutOff =
+                CutOffNotes.all(view.document()).keySet().stream()
+                        .filter(failedChecks::containsKey)
+                        .toList();
+        return DrainWithdrawal.isAnyRescueOpen(view, cutOff)
+                || !cutOff.stream().allMatch(view::isSettled);
     }
 
     /// Like [#until], but also waits until the VMs in the scope that have a service check or `migration-check` are
@@ -128,7 +146,11 @@ public final class ProgressWatcher {
                         it.describe()
                                 + ". "
                                 + FailedCheckNotes.advice(cluster.view().snapshot(), it));
-        return List.copyOf(sentences.values());
+        Optional<String> suspicion =
+                SuspicionText.of(cluster.view().snapshot())
+                        .filter(it -> !Collections.disjoint(it.vms(), failedChecks.keySet()))
+                        .map(SuspicionText::sentences);
+        return Stream.concat(sentences.values().stream(), suspicion.stream()).toList();
     }
 
     /// Records the failed service checks, and the restarts after them, for [#failedChecks(boolean)].

@@ -1,6 +1,7 @@
 package io.systole.control.text.preview;
 
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.assessment.status.SharedHost;
 import io.systole.control.cluster.report.HostPlatform;
 import io.systole.control.cluster.report.MigrationProblem;
 import io.systole.control.cluster.report.MissedPrecheck;
@@ -15,13 +16,16 @@ import io.systole.control.text.format.Display;
 import io.systole.control.text.format.ImpactText;
 import io.systole.control.text.format.WrappedText;
 import io.systole.model.NameList;
+import io.systole.model.NodeName;
 import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.transfer.TransferMode;
 import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A [ChangePlan] in words: what moves, what is interrupted, and the warnings that go with it.
@@ -38,6 +42,7 @@ public record ChangePlanText(ChangePlan plan) {
             if (plan.impact().live().stream()
                     .anyMatch(move -> move.resource().equals(it.resource())))
                 notes.add("%s is unhealthy already: %s.".formatted(it.resource(), it.because()));
+        sharedHosts().forEach(notes::add);
         postCopyWarnings().forEach(notes::add);
         awaitedJobs().forEach(notes::add);
         capacityWarnings().forEach(notes::add);
@@ -64,6 +69,23 @@ public record ChangePlanText(ChangePlan plan) {
                                 .anyMatch(defect ->
                                         defect.resource().equals(it.resource())
                                                 && defect.host().equals(it.host())));
+    }
+
+    private Stream<String> sharedHosts() {
+        var targets = new HashMap<String, NodeName>();
+        plan.impact().live().forEach(it -> targets.put(it.resource(), it.to()));
+        if (targets.isEmpty()) return Stream.empty();
+        var hosts = new HashMap<>(targets);
+        plan.before()
+                .observe()
+                .primitives()
+                .forEach(it -> it.nodes().forEach(host -> hosts.putIfAbsent(it.id(), host)));
+        plan.impact().outages().forEach(it -> hosts.remove(it.resource()));
+        return SharedHost.find(
+                        plan.schedule().input().cib(), it -> Optional.ofNullable(hosts.get(it)))
+                .stream()
+                .filter(it -> targets.containsKey(it.vm()) || targets.containsKey(it.other()))
+                .map(it -> "%s then %s.".formatted(it.vm(), it.describe()));
     }
 
     /// Returns a note for each migration that has to wait for a backup or a block job.
