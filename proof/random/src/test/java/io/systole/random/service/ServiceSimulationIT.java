@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /// Runs many a [ServiceWalk]. `systole.services.transitions` is the total number of transitions, `systole.simulation.seed` the first seed.
@@ -22,7 +23,8 @@ class ServiceSimulationIT {
             try {
                 done += new ServiceWalk(seed++, counts).run();
             } catch (AssertionError finding) {
-                findings.add(finding.getMessage());
+                System.out.println(finding.getMessage());
+                findings.add(finding.toString().lines().limit(2).collect(Collectors.joining(", ")));
             }
         System.out.println(done + " transitions carried out: " + counts);
         assertEquals(List.of(), findings);

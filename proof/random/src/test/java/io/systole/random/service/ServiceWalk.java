@@ -3,7 +3,9 @@ package io.systole.random.service;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.CutOffNotes;
 import io.systole.control.cluster.edit.Drain;
+import io.systole.control.cluster.edit.MigrationRule;
 import io.systole.control.cluster.report.ServiceReport;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
@@ -18,6 +20,7 @@ import io.systole.model.Task;
 import io.systole.random.Documents;
 import io.systole.simulated.Fault;
 import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedNetwork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,11 +32,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// One simulated cluster with checked VMs, of which vm2 depends on vm1, in rounds of random faults. The judge goes by what the
-/// guests really do. Turn a finding into a case of `RegularCheckTest`.
+/// guests really do. Turn a finding into a case of `RegularCheckTest` or `GuestNetworkTest`.
 final class ServiceWalk {
     private final Random random;
     private final SimulatedCluster cluster;
@@ -54,6 +58,9 @@ final class ServiceWalk {
 
     /// Whether there is a further fault in this round. The guests' own host may then have no witness to contradict it.
     private boolean hasFurtherFault;
+
+    /// Present in a round in which ports fail.
+    private Optional<NetworkFaultJudge> network = Optional.empty();
 
     ServiceWalk(long seed, Map<String, Integer> counts) {
         this.counts = counts;
@@ -127,7 +134,8 @@ final class ServiceWalk {
     int run() {
         for (int round = 0; round < 6; round++) {
             recover();
-            if (random.nextBoolean()) loneFailure();
+            if (round >= 3 && random.nextInt(4) > 0) failingPorts();
+            else if (random.nextInt(3) == 0) loneFailure();
             else turmoil();
         }
         recover();
@@ -206,30 +214,108 @@ final class ServiceWalk {
             pass(random.nextInt(150));
         }
         for (int i = random.nextInt(1, 7); i > 0; i--) {
-            fault(any(hosts), any(vms), Duration.ofSeconds(random.nextInt(5, 200)));
+            fault(
+                    any(
+                            List.of(
+                                    "kill",
+                                    "kill",
+                                    "suspend",
+                                    "reboot",
+                                    "hang-daemon",
+                                    "restart-daemon",
+                                    "lose-power",
+                                    "drain",
+                                    "drain",
+                                    "clean-up",
+                                    "crash")),
+                    any(hosts),
+                    any(vms),
+                    Duration.ofSeconds(random.nextInt(5, 200)));
             pass(random.nextInt(60));
         }
         pass(100);
     }
 
-    private void fault(NodeName host, String vm, Duration length) {
-        String kind =
-                any(
-                        List.of(
-                                "kill",
-                                "kill",
-                                "suspend",
-                                "reboot",
-                                "hang-daemon",
-                                "restart-daemon",
-                                "lose-power",
-                                "drain",
-                                "drain",
-                                "clean-up",
-                                "crash"));
+    private int stops() {
+        return vms.stream()
+                .mapToInt(it -> cluster.running().counters(it, cluster.now()).stops())
+                .sum();
+    }
+
+    /// The ports stay as they are until the cluster is at rest.
+    private void failingPorts() {
+        var judge = new NetworkFaultJudge(cluster, vms, counts);
+        network = Optional.of(judge);
+        int transitions = cluster.transitions();
+        int stops = stops();
+        boolean mayStop = false;
+        boolean hasForgotten = false;
+        for (int i = 0, events = random.nextInt(2, 9); i < events; i++) {
+            String kind =
+                    i == 0
+                            ? "port"
+                            : any(
+                                    List.of(
+                                            "port",
+                                            "port",
+                                            "drain",
+                                            "drain",
+                                            "drain",
+                                            "undrain",
+                                            "migrate",
+                                            "lose-power",
+                                            "crash",
+                                            "hang-daemon",
+                                            "restart-daemon"));
+            // When all hosts have lost their memory, silence proves nothing.
+            if (kind.matches("lose-power|restart-daemon")) {
+                if (hasForgotten) continue;
+                hasForgotten = true;
+            }
+            mayStop |= kind.matches("lose-power|crash");
+            Duration length = Duration.ofSeconds(random.nextInt(5, 100));
+            judge.eventHappens();
+            if (kind.matches("port|.*daemon|lose-power"))
+                judge.networkChanges(
+                        cluster.now().plus(kind.equals("hang-daemon") ? length : Duration.ZERO));
+            fault(kind, any(hosts), any(vms), length);
+            pass(random.nextInt(70));
+        }
+        untilCalm(() -> vms.stream().allMatch(it -> cluster.running().host(it).isPresent()));
+        require(mayStop || stops == stops(), "a VM was stopped for the network");
+        counts.merge(
+                "transitions beside a failed port",
+                cluster.transitions() - transitions,
+                Integer::sum);
+        network = Optional.empty();
+        hosts.forEach(it -> cluster.network().set(it, SimulatedNetwork.Port.UP));
+        pass(20);
+        CutOffNotes.all(cluster.document())
+                .keySet()
+                .forEach(it -> {
+                    counts.merge("VMs cut off by a migration", 1, Integer::sum);
+                    cluster.change(
+                            cluster.document(), FailedCheckNotes.dismissed(cluster.document(), it));
+                });
+    }
+
+    private void fault(String kind, NodeName host, String vm, Duration length) {
         note("%s: %s, %s on %s, %s".formatted(kind, host, vm, cluster.running().hosts(vm), length));
         hasFurtherFault |= !List.of("drain", "clean-up").contains(kind);
         switch (kind) {
+            case "port" -> {
+                var state =
+                        random.nextInt(3) == 0
+                                ? SimulatedNetwork.Port.HOST_ONLY
+                                : any(List.of(SimulatedNetwork.Port.values()));
+                note(state.name());
+                cluster.network().set(host, state);
+            }
+            case "migrate" ->
+                    cluster.change(
+                            cluster.document(),
+                            MigrationRule.begin(cluster.document(), vm, host, cluster.now()));
+            case "undrain" -> endDrains();
             case "kill" -> kill(vm);
             case "suspend" -> cluster.checks().suspend(vm, length);
             case "reboot" ->
@@ -271,29 +357,33 @@ final class ServiceWalk {
         for (NodeName host : hosts) {
             cluster.membership().boot(host);
             cluster.checks().hangDaemon(host, Duration.ZERO);
-            if (Drain.isOn(cluster.document(), host))
-                cluster.change(
-                        cluster.document(), Drain.end(cluster.document(), host, cluster.now()));
         }
+        endDrains();
         // An attempt that has begun before still fails.
         runFor(22, /* seesRecoveries= */ false);
         cutHost = Optional.empty();
         hasFurtherFault = false;
-        for (int seconds = 0, calm = 0; calm < 40; seconds += 5) {
-            require(seconds < 1800, "no recovery: " + noted());
-            pass(5);
-            calm =
-                    isWhole()
-                                    && cluster.isIdle()
-                                    && noted().isEmpty()
-                                    && vms.stream().allMatch(cluster.checks()::answers)
-                            ? calm + 5
-                            : 0;
-        }
+        untilCalm(() ->
+                isWhole() && noted().isEmpty() && vms.stream().allMatch(cluster.checks()::answers));
         vms.forEach(it ->
                 require(
                         cluster.running().counters(it, cluster.now()).twice() == 0,
                         "runs twice: " + it));
+    }
+
+    private void endDrains() {
+        for (NodeName host : hosts)
+            if (Drain.isOn(cluster.document(), host))
+                cluster.change(
+                        cluster.document(), Drain.end(cluster.document(), host, cluster.now()));
+    }
+
+    private void untilCalm(BooleanSupplier isWell) {
+        for (int seconds = 0, calm = 0; calm < 40; seconds += 5) {
+            require(seconds < 1800, "no recovery: " + noted());
+            pass(5);
+            calm = cluster.isIdle() && isWell.getAsBoolean() ? calm + 5 : 0;
+        }
     }
 
     private void pass(int seconds) {
@@ -306,12 +396,16 @@ final class ServiceWalk {
             cluster.runTo(cluster.now().plusSeconds(1));
             if (cluster.document() == followed) continue;
             followed = cluster.document();
+            network.flatMap(NetworkFaultJudge::finding).ifPresent(it -> require(false, it));
             // As `systoled` does on the DC.
             if (PendingChanges.hasUnfinishedRequests(followed))
                 PendingChanges.due(
                                 ClusterView.withoutAdvice(
                                         new Snapshot(
-                                                followed, cluster.now(), _ -> Policy.CONTINUITY)))
+                                                followed,
+                                                cluster.now(),
+                                                _ -> Policy.CONTINUITY,
+                                                cluster.reports())))
                         .ifPresent(it -> cluster.change(followed, it));
         }
     }

@@ -3,7 +3,7 @@ package io.systole.random.simulation;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.NodeState;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.guest.facts.PublishedFacts;
+import io.systole.control.cluster.edit.PublishedFacts;
 import io.systole.simulated.SimulatedHost;
 import io.systole.transition.Step;
 import java.nio.charset.StandardCharsets;
