@@ -12,6 +12,8 @@ ip link set lo up
 ip link add switch type bridge forward_delay 0
 ip link set switch address 02:00:00:00:00:fe up
 ip address add 10.77.0.254/24 dev switch # the gateway
+ip link add lan address 02:00:00:00:01:fe up type bridge forward_delay 0
+ip address add 10.78.0.254/24 dev lan # the guests' clients
 read -r pid _ </proc/self/stat # /proc is still that of the machine, and so is this number
 echo "$pid"
 cat >/dev/null

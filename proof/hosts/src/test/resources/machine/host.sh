@@ -32,14 +32,15 @@ ip link set lo up
 nsenter --net="$switch" ip link delete "$name" 2>/dev/null || true
 until ip link add eth0 address "02:00:00:00:00:0${address##*.}" type veth peer name "$name" netns "$switch" 2>/dev/null; do sleep 0.02; done
 nsenter --net="$switch" ip link set "$name" master switch up
-device=eth0
-# For guests with a network.
+# For guests with a network. It has a cable of its own, so that it can fail without the cluster's.
 if [[ -e $root/etc/bridged ]]; then
-    device=lan
-    ip link add lan address "02:00:00:00:00:0${address##*.}" up type bridge forward_delay 0
-    ip link set eth0 master lan
+    ip link add lan address "02:00:00:00:01:0${address##*.}" up type bridge forward_delay 0
+    nsenter --net="$switch" ip link delete "lan-$name" 2>/dev/null || true
+    until ip link add eth1 master lan up type veth peer name "lan-$name" netns "$switch" 2>/dev/null; do sleep 0.02; done
+    nsenter --net="$switch" ip link set "lan-$name" master lan up
+    ip address add "10.78.0.${address##*.}/24" dev lan
 fi
-ip address add "$address/24" dev $device
+ip address add "$address/24" dev eth0
 ip link set eth0 up
 
 read -r pid _ </proc/self/stat

@@ -2,9 +2,9 @@ package io.systole.hosts;
 
 import static io.systole.hosts.cluster.Await.pause;
 import static io.systole.hosts.cluster.Await.until;
-import static io.systole.hosts.cluster.ConfigurationPart.domain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.Cluster;
@@ -13,10 +13,12 @@ import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.Slow;
 import io.systole.hosts.cluster.Software;
+import io.systole.hosts.database.BridgedCluster;
 import io.systole.hosts.database.DatabaseClient;
 import io.systole.hosts.database.DatabaseGuest;
 import io.systole.hosts.database.RepeatedCheck;
-import io.systole.hosts.domain.SystemdHosts;
+import io.systole.hosts.database.SwitchPort;
+import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.CommandLine;
 import java.io.IOException;
@@ -51,18 +53,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @SuppressWarnings(
         "NullAway.Init") // The first test starts the cluster, so that each can be skipped.
 class DatabaseIT {
-    /// The hosts would see the load of all clusters on this machine, and an overloaded host takes no silence for a failure.
-    private static final String SETTINGS =
-            """
-            touch /etc/bridged; echo 10.77.0.11 db.example >>/etc/hosts
-            echo 0.10 0.10 0.10 1/100 1 >/etc/own-load
-            printf '%s\\n' [Service] BindReadOnlyPaths=/etc/own-load:/proc/loadavg | install -D -m 644 /dev/stdin /etc/systemd/system/systoled.service.d/load.conf
-            """;
-
     /// Longer than a restart would take to begin.
     private static final Duration SPELL = Duration.ofSeconds(85);
 
-    private static final SystemdHosts SYSTEMD = new SystemdHosts();
+    private static BridgedCluster hosts;
     private static Cluster cluster;
     private static DatabaseGuest db;
     private static DatabaseClient client;
@@ -71,29 +65,26 @@ class DatabaseIT {
     void start() throws IOException {
         DatabaseGuest.assumeMade();
         if (cluster != null) return;
-        cluster =
-                SYSTEMD.start(
+        hosts =
+                new BridgedCluster(
                         ClusterSetup.textbook("kvm1", "kvm2", "kvm3")
                                 .withPackage(Packages.systole())
-                                .withDefaultSettings(),
-                        SETTINGS);
+                                .withDefaultSettings());
+        cluster = hosts.cluster();
         Host host = cluster.host("kvm2");
         db = new DatabaseGuest(cluster);
         db.startOn(host);
         client = new DatabaseClient(cluster);
         host.run("make-guest app && virsh define /shared/app.xml && virsh start app");
         cluster.ban("front", host);
-        // `add` takes the way to migrate from this VM.
-        cluster.add(domain("model").withMeta("target-role", "Stopped"));
+
         client.untilAnswered();
     }
 
     @AfterAll
     static void end() throws IOException {
         if (client != null) client.close();
-        try (SYSTEMD) {
-            if (cluster != null) cluster.close();
-        }
+        if (hosts != null) hosts.close();
     }
 
     private static String systole(String arguments) {
@@ -177,6 +168,39 @@ class DatabaseIT {
 
     @Test
     @Order(2)
+    void aHostThatLosesItsUplinkIsLeftOverTheSameConnection() throws Exception {
+        Host host = db.host();
+        var watch = cluster.watch();
+        // TCP doubles its pauses while it gets no answer.
+        client.setPatience(Duration.ofMinutes(5));
+        SwitchPort.NO_CARRIER.applyTo(cluster, host);
+        Instant failed = Instant.now();
+        try {
+            until(
+                    "it migrates",
+                    Duration.ofMillis(500),
+                    () ->
+                            host.attempt("cibadmin -Q | grep -q db_migrate_to_0").succeeded()
+                                    || db.host() != host);
+            measured("the migration begins", since(failed), 20);
+            client.untilAnswered();
+            cluster.untilIdle();
+            Command back = host.attempt("systole migrate db " + host);
+            assertEquals(12, back.exitCode(), back.output());
+            assertTrue(back.output().contains("its bridge lan has no uplink"), back.output());
+        } finally {
+            SwitchPort.UP.applyTo(cluster, host);
+        }
+        untilWell();
+        client.setPatience(DatabaseClient.USUAL_PATIENCE);
+        assertTrue(systole("history db").contains("its bridge lan has no uplink"));
+        assertNotEquals(host, db.host());
+        assertEquals(1, client.connections());
+        assertEquals(List.of(), watch.interruptionsOfGuests());
+    }
+
+    @Test
+    @Order(3)
     void aPanickedGuestIsRestartedAndItsApplicationWaitsForIt() throws Exception {
         // This application ignores a request to shut down, and on a busy machine the database boots
         // for minutes.
@@ -221,7 +245,7 @@ class DatabaseIT {
     }
 
     @Slow
-    @Order(3)
+    @Order(4)
     @ParameterizedTest
     @CsvSource({
         "killall -STOP mariadbd, killall -CONT mariadbd",
@@ -239,7 +263,7 @@ class DatabaseIT {
     }
 
     @Slow
-    @Order(4)
+    @Order(5)
     @ParameterizedTest
     @CsvSource({
         "suspend, resume, it is paused",
@@ -268,7 +292,7 @@ class DatabaseIT {
     }
 
     @Slow
-    @Order(5)
+    @Order(6)
     @Test
     void aSlowRebootFromWithinIsLeftAloneAlsoByANewDaemon() throws Exception {
         int boots = db.boots();
@@ -286,7 +310,7 @@ class DatabaseIT {
     }
 
     @Slow
-    @Order(6)
+    @Order(7)
     @Test
     void aHardRestartLosesNoAcknowledgedRow() throws Exception {
         int boots = db.boots();
@@ -302,7 +326,7 @@ class DatabaseIT {
     }
 
     @Slow
-    @Order(7)
+    @Order(8)
     @Test
     void theLossOfEachOtherHostRestartsNothing() throws Exception {
         int boots = db.boots();
@@ -318,7 +342,7 @@ class DatabaseIT {
     }
 
     @Slow
-    @Order(8)
+    @Order(9)
     @Test
     void aGuestThatIsSilentDuringASlowMigrationIsNotRestarted() throws Exception {
         int boots = db.boots();
@@ -337,7 +361,7 @@ class DatabaseIT {
     }
 
     @Slow
-    @Order(9)
+    @Order(10)
     @Test
     void anApplicationIsNotRestartedWhileOnlyItsDatabaseIsDown() throws Exception {
         int boots = cluster.boots("app");
@@ -352,7 +376,7 @@ class DatabaseIT {
     }
 
     @Slow
-    @Order(10)
+    @Order(11)
     @Test
     void aSilentGuestAgentIsReported() throws Exception {
         systole("check db agent --no-restart; sleep 15");
@@ -367,13 +391,13 @@ class DatabaseIT {
     /// Starts the guest anew, with its definition changed by `sed`.
     private static void startWith(String edit) throws IOException {
         cluster.host("kvm1")
-                .run("sed '%s' /etc/libvirt/cluster/db.xml >/root/db.xml".formatted(edit));
+                .run("sed '%s' $(crm_resource -r db -g config) >/root/db.xml".formatted(edit));
         systole("edit db --file /root/db.xml --yes && systole start db");
         untilWell();
     }
 
     @Slow
-    @Order(11)
+    @Order(12)
     @Test
     void aGuestOnHungStorageIsNotRestarted() throws Exception {
         systole("stop db --yes");
@@ -396,7 +420,7 @@ class DatabaseIT {
     }
 
     @Slow
-    @Order(12)
+    @Order(13)
     @Test
     void aServiceThatFailsAfterEachBootIsRestartedThreeTimes() throws Exception {
         // A new check, for which the earlier restarts don't count.
@@ -420,7 +444,7 @@ class DatabaseIT {
     }
 
     @Slow
-    @Order(13)
+    @Order(14)
     @Test
     void withThePanicDeviceThatDoctorSuggestsAPanicIsRecoveredInSeconds() throws Exception {
         assertTrue(systole("doctor || true").contains("pvpanic"));
@@ -437,7 +461,7 @@ class DatabaseIT {
 
     /// MariaDB counts no errors of its own machine, so this takes a guest.
     @Slow
-    @Order(14)
+    @Order(15)
     @Test
     void aThousandChecksDoNotGetAHostBlockedButPlainConnectionsDo() {
         var repeat = CommandLine.of(RepeatedCheck.class, cluster.host("kvm1"));

@@ -59,6 +59,11 @@ class ServiceCheckIT {
                                     daemon.attempt("check %s tcp://127.0.0.1:3306".formatted(vm))
                                             .succeeded());
 
+                // The first failure would abort the other migration.
+                cluster.nextTime(
+                        "migrate_from",
+                        "dom",
+                        "timeout 40 sh -c 'until virsh domstate db | grep running; do sleep 1; done'; \"$agent\" \"$action\"");
                 Command drain = daemon.attempt("drain xen1");
 
                 String text = drain.output().replaceAll("\\s+", " ");

@@ -1,6 +1,7 @@
 package io.systole.hosts.database;
 
 import static io.systole.hosts.cluster.Await.until;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.Await;
 import io.systole.hosts.cluster.Cluster;
@@ -19,13 +20,17 @@ import java.util.stream.IntStream;
 /// A client of the [DatabaseGuest] outside the hosts. It commits rows over one connection, and connects again if that is
 /// lost or stays silent.
 public final class DatabaseClient implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    public static final Duration USUAL_PATIENCE = Duration.ofSeconds(40);
 
     /// A row that the server has acknowledged.
     private record Row(long id, Instant at, int connection) {}
 
     /// The time between two acknowledgements.
     public record Wait(Instant from, Instant until) {
+        public long millis() {
+            return Duration.between(from, until).toMillis();
+        }
+
         public long seconds() {
             return Duration.between(from, until).toSeconds();
         }
@@ -34,6 +39,7 @@ public final class DatabaseClient implements AutoCloseable {
     private final Cluster cluster;
     private final List<Row> rows = new CopyOnWriteArrayList<>();
     private volatile boolean isClosed;
+    private volatile Duration patience = USUAL_PATIENCE;
     private long lastId;
 
     public DatabaseClient(Cluster cluster) {
@@ -80,7 +86,7 @@ public final class DatabaseClient implements AutoCloseable {
                     CompletableFuture.runAsync(
                             () -> end(client),
                             CompletableFuture.delayedExecutor(
-                                    PATIENCE.toSeconds(), TimeUnit.SECONDS));
+                                    patience.toSeconds(), TimeUnit.SECONDS));
             String answer = client.inputReader().readLine();
             limit.cancel(/* mayInterruptIfRunning= */ false);
             if (!Long.toString(id).equals(answer)) return;
@@ -93,13 +99,19 @@ public final class DatabaseClient implements AutoCloseable {
         client.descendants().forEach(ProcessHandle::destroyForcibly);
     }
 
+    /// Sets how long it waits for an answer, from the next row on.
+    public void setPatience(Duration time) {
+        patience = time;
+        untilAnswered();
+    }
+
     public void untilAnswered() {
+        assertTrue(isAnsweredWithin(Duration.ofMinutes(10)), "the database answers");
+    }
+
+    public boolean isAnsweredWithin(Duration limit) {
         int before = rows.size();
-        until(
-                "the database answers",
-                Duration.ofMillis(200),
-                Duration.ofMinutes(10),
-                () -> rows.size() > before + 5);
+        return Await.atMost(limit, () -> rows.size() > before + 5);
     }
 
     /// Returns the number of connections over which a row was acknowledged.
@@ -111,7 +123,7 @@ public final class DatabaseClient implements AutoCloseable {
         return IntStream.range(1, rows.size())
                 .mapToObj(it -> new Wait(rows.get(it - 1).at, rows.get(it).at))
                 .filter(it -> it.until.isAfter(time))
-                .max(Comparator.comparingLong(Wait::seconds))
+                .max(Comparator.comparingLong(Wait::millis))
                 .orElseThrow();
     }
 

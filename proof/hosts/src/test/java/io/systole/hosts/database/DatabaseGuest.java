@@ -14,9 +14,9 @@ import java.util.List;
 
 /// The guest `db` that `make-database-guest` has made. Its hosts need the file `/etc/bridged` at their boot.
 public record DatabaseGuest(Cluster cluster) {
-    public static final String ADDRESS = "10.77.0.11";
-    private static final Path FILES = Path.of("/var/cache/systole-tests/database");
-    private static final String DOMAIN =
+    public static final String ADDRESS = "10.78.0.11";
+    static final Path FILES = Path.of("/var/cache/systole-tests/database");
+    static final String DOMAIN =
             """
             <domain type='qemu'>
               <name>db</name>
