@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The network test with bonds, VLANs and Open vSwitch, which need a kernel with their drivers. Two network namespaces of one machine
-/// are the hosts `a` and `b`, and no bridge has an address.
+/// are the hosts `a` and `b`, and no tested bridge has an address. This kernel has no firewall for libvirt's NAT.
 @RealHosts
 @EnabledIfSystemProperty(
         named = "it.test",
@@ -53,8 +53,8 @@ class NetworksOnMachineIT {
             systemctl start openvswitch-switch; ovs-vsctl add-br ovs -- add-port ovs e7; ip link set ovs up
             ip -n b link add ovs up type bridge vlan_filtering 1; ip -n b link set e7 master ovs; bridge -n b vlan add dev e7 vid 70
             echo "<network><name>named</name><forward mode='bridge'/><bridge name='tagged'/></network>" >/root/named.xml
-            echo "<network><name>nat</name><forward mode='nat'/><dns enable='no'/><ip address='10.79.0.1' prefix='24'/></network>" >/root/nat.xml
-            virsh net-create /root/named.xml; virsh net-create /root/nat.xml
+            echo "<network><name>routed</name><forward mode='open'/><dns enable='no'/><ip address='10.79.0.1' prefix='24'/></network>" >/root/routed.xml
+            virsh net-create /root/named.xml; virsh net-create /root/routed.xml
             """;
 
     private static final String DOMAIN =
@@ -63,7 +63,7 @@ class NetworksOnMachineIT {
             <interface type='bridge'><source bridge='plain'/></interface>
             <interface type='bridge'><source bridge='bonded'/></interface>
             <interface type='network'><source network='named'/></interface>
-            <interface type='network'><source network='nat'/></interface>
+            <interface type='network'><source network='routed'/></interface>
             <interface type='bridge'><source bridge='aware'/></interface>
             <interface type='bridge'><source bridge='aware'/><vlan trunk='yes'><tag id='50'/><tag id='51'/></vlan></interface>
             <interface type='direct'><source dev='e6' mode='bridge'/></interface>
