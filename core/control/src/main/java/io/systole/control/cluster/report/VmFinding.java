@@ -252,7 +252,7 @@ public record VmFinding(
                     case NO_ACPI_SHUTDOWN ->
                             "Set on-change=keep, so that the change restarts nothing, and then the parameter shutdown_acpi=true. For a guest with PV drivers, shutdown_acpi=false silences this suggestion.";
                     case NO_PANIC_DEVICE ->
-                            "With `<panic model='isa'/>` among its devices, and the driver pvpanic in the guest, it is recovered in seconds. `systole edit` adds that for the next start.";
+                            "With `<panic model='isa'/>` among its devices, and the driver pvpanic in the guest, it is recovered in seconds. Add the device with `systole edit`; it takes effect at the next start.";
                     case UNMANAGED ->
                             "Let Systole manage it, without a restart: systole edit --sync";
                     case NOT_CHECKED -> "Make sure that each host provides it.";
