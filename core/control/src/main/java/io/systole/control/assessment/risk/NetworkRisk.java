@@ -50,7 +50,8 @@ sealed interface NetworkRisk extends Risk {
                         reports.add(new Report(host, it, there.contains(it.resource())));
             }
             reports.sort(Comparator.comparing(it -> !it.runsThere));
-            return Risk.alike(reports.stream(), it -> it.fact.defect() + it.fact.subject())
+            var occupied = reports.stream().filter(Report::runsThere).map(Report::host).collect(Collectors.toSet());
+return Risk.alike(reports.stream(), it -> it.fact.defect() + it.fact.subject() + occupied.contains(it.host))
                     .map(all ->
                             new Lacking(
                                     all.stream().map(Report::host).distinct().toList(),

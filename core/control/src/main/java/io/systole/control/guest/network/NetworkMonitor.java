@@ -50,8 +50,7 @@ public final class NetworkMonitor {
 
     /// @param leaving the VMs whose note names this host
     private record Settings(
-            Element configuration,
-            boolean hasVms,
+            Element configuration, boolean isStockDeciding, boolean hasVms,
             boolean acts,
             boolean sendsFrames,
             List<String> leaving) {}
@@ -65,7 +64,7 @@ public final class NetworkMonitor {
     private final Consumer<String> log;
     private final Map<String, NetworkJudge> judges = new LinkedHashMap<>();
     private Settings settings =
-            new Settings(Element.of("configuration"), false, false, false, List.of());
+            new Settings(Element.of("configuration"), false, false, false, false, List.of());
     private Map<NodeName, NetworkReport> reports = Map.of();
     private NetworkReport published = NetworkReport.EMPTY;
     private @Nullable Snapshot parsed;
@@ -138,7 +137,8 @@ public final class NetworkMonitor {
     private void readSettings(Snapshot cluster) {
         Element document = cluster.document();
         Element configuration = document.child("configuration").orElse(document);
-        if (configuration == settings.configuration) return;
+        boolean isStockDeciding = SchedulerNotice.in(document).stream().anyMatch(SchedulerNotice::isStockDeciding);
+if (configuration == settings.configuration && isStockDeciding == settings.isStockDeciding) return;
         boolean acts = cluster.policy() == Policy.CONTINUITY;
         boolean sendsFrames =
                 acts
@@ -147,8 +147,7 @@ public final class NetworkMonitor {
                                 .orElse(true);
         if (sendsFrames != settings.sendsFrames) judges.clear();
         settings =
-                new Settings(
-                        configuration,
+                new Settings(configuration, isStockDeciding,
                         !PrecheckPolicy.vms(cluster.cib()).isEmpty(),
                         acts,
                         sendsFrames,

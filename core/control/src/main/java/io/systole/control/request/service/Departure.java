@@ -13,11 +13,15 @@ import java.util.Optional;
 /// The source's part in the watch of a migrating service: it knows that the service was up, and is the first to look from outside.
 /// Not thread-safe.
 final class Departure {
-    private final NodeName self;
+    /// Leaves time to write a note while commands still wait for the watch.
+private static final Duration OVERDUE = ArrivalWatch.LIMIT.minusSeconds(5);
+
+private final NodeName self;
     private final String vm;
     private final boolean isForced;
     private boolean isReached;
     private Optional<Instant> leftAt = Optional.empty();
+private Optional<FailedCheck> missingVerdict = Optional.empty();
 
     /// @param wasWitnessed whether another host has reached the service here
     Departure(NodeName self, String vm, boolean wasWitnessed, Element document) {
@@ -51,6 +55,8 @@ final class Departure {
                                                 > 0)
                                 .isPresent();
         if (isOver) return Optional.empty();
+boolean isOverdue = !passesOutside && leftAt.filter(it -> it.plus(OVERDUE).isBefore(now)).isPresent();
+missingVerdict = target.filter(_ -> isOverdue).map(it -> new FailedCheck(vm, it, now.truncatedTo(ChronoUnit.SECONDS), FailedCheck.Occasion.MIGRATION, /* hasRun= */ false, "%s does not reach it, and systoled on %s has given no verdict".formatted(self, it)));
         return Optional.of(
                 ArrivalWatch.of(
                         now,
@@ -63,4 +69,7 @@ final class Departure {
                                         : ArrivalWatch.Stage.HELD,
                         isForced));
     }
+
+/// Returns the note for a watch that is about to end without a result.
+Optional<FailedCheck> missingVerdict() { return missingVerdict; }
 }

@@ -76,6 +76,8 @@ final class ServiceWatch {
         return announcement;
     }
 
+Optional<FailedCheck> missingVerdict() { return departure.flatMap(Departure::missingVerdict); }
+
     /// Whether the VM has passed the watch of the host from which it has come.
     boolean hasArrivedWell(Instant now) {
         return hosted.isPresent()
