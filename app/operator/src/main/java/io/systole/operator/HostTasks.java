@@ -3,17 +3,21 @@ package io.systole.operator;
 import io.systole.control.Cluster;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.report.HostSignals;
+import io.systole.control.cluster.report.JobLimit;
 import io.systole.control.cluster.report.TaskFailure;
 import io.systole.control.cluster.report.TaskStatus;
 import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.guest.facts.StorageNotes;
 import io.systole.control.guest.migration.PastMigrations;
 import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.control.guest.network.NetworkMonitor;
 import io.systole.control.guest.replication.CopyRepairer;
 import io.systole.control.guest.replication.GuestFollower;
+import io.systole.control.guest.replication.NoteWriter;
 import io.systole.control.request.service.ServiceSupervisor;
 import io.systole.host.definition.HelperDefinitions;
 import io.systole.host.facts.CapabilityReporter;
+import io.systole.host.facts.DrbdReporter;
 import io.systole.host.facts.FactReporter;
 import io.systole.host.facts.XenDomainMonitor;
 import io.systole.host.load.LoadReporter;
@@ -31,10 +35,14 @@ import io.systole.pacemaker.live.ReportReader;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.SystoleVersion;
 import io.systole.pacemaker.tools.ToolException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -213,11 +221,19 @@ record HostTasks(
             CapabilityReporter capabilities,
             NetworkMonitor networks,
             PastMigrations past) {
+        DrbdReporter drbd = reportDrbd();
+        TaskStatus notes = tasks.task("storage", "The storage of the VMs is noted again.");
         var findings =
                 new PrecheckRunner.FurtherFindings() {
                     @Override
+                    public void checked(List<PrecheckResult> results, Set<String> running) {
+                        noteStorage(results, running, notes);
+                    }
+
+                    @Override
                     public void refresh() {
                         networks.refresh();
+                        drbd.refresh(snapshot());
                         capabilities.refresh();
                         inspectGuests(follower, facts);
                     }
@@ -254,6 +270,32 @@ record HostTasks(
                             if (!isConnected.getAsBoolean()) runner.forget();
                             else if (!capabilities.delaysRefill(snapshot())) runner.update();
                         }));
+    }
+
+    private void noteStorage(List<PrecheckResult> results, Set<String> running, TaskStatus status) {
+        try {
+            new NoteWriter(host, cluster)
+                    .change(it ->
+                            StorageNotes.updated(snapshot().with(it), host, results, running));
+            status.succeeded();
+        } catch (IOException failure) {
+            status.failed(
+                    "The scheduler does not learn which storage the VMs use (%s)."
+                            .formatted(failure.getMessage()),
+                    "Add the constraints that `systole doctor` names.");
+        }
+    }
+
+    private DrbdReporter reportDrbd() {
+        String recovery = "DRBD's state is reported again.";
+        var reporter = new DrbdReporter(host, tools, helper, tasks.task("drbd", recovery));
+        repeat(
+                "drbd",
+                Pause.of(DrbdReporter.PAUSE),
+                "DRBD's state is not reported",
+                recovery,
+                () -> reporter.update(snapshot()));
+        return reporter;
     }
 
     private void measureAndBalance(Balancer balancer) {
@@ -341,16 +383,29 @@ record HostTasks(
                     try {
                         if (CibValues.hasJoined(cluster.document(), host)
                                 && HostSignals.DAEMON.isNew(
-                                        host, version, tools.reports(HostSignals.DAEMON)))
+                                        host, version, tools.reports(HostSignals.DAEMON))) {
+                            tools.publish(JobLimit.TYPE, jobLimit());
                             tools.publish(HostSignals.DAEMON, version);
+                        }
                         status.succeeded();
-                    } catch (ToolException failure) {
+                    } catch (ToolException | IOException failure) {
                         status.failed(
                                 "This host's version is not published (%s)."
                                         .formatted(failure.getMessage()),
                                 "Check `systemctl status pacemaker`.");
                     }
                 });
+    }
+
+    private static JobLimit jobLimit() throws IOException {
+        var environment = new StringBuilder();
+        for (Path file :
+                List.of(Path.of("/etc/sysconfig/pacemaker"), Path.of("/etc/default/pacemaker")))
+            if (Files.isReadable(file))
+                environment
+                        .append(Files.readString(file, StandardCharsets.ISO_8859_1))
+                        .append('\n');
+        return JobLimit.of(Files.readString(Path.of("/proc/stat")), environment.toString());
     }
 
     private void publishFailures() {

@@ -4,11 +4,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The name of the agent that operates a resource: `ocf:heartbeat:IPaddr2`, `stonith:fence_ipmilan`, `systemd:nginx`. The
 /// provider is empty if the standard has none.
 public record AgentName(String standard, String provider, String type) {
+    private static final List<String> BLOCK_DEVICES =
+            List.of("LVM", "LVM-activate", "Raid1", "mdraid", "drbd", "iscsi", "rbd", "crypt");
+    private static final Pattern STORAGE_SERVERS =
+            Pattern.compile(
+                    "exportfs|nfs|nfs-?(kernel-)?server.*|.*ganesha.*|iSCSI.+|SCST.*|nvmet.*|AoEtarget|CTDB|smb.*|samba.*|tgtd?|target");
+
     public boolean isOcf() {
         return standard.equalsIgnoreCase("ocf");
     }
@@ -58,8 +65,16 @@ public record AgentName(String standard, String provider, String type) {
 
     /// Whether the agent is known to provide a file system or a block device.
     public boolean isStorage() {
-        return isOcf()
-                && type.matches("Filesystem|LVM|LVM-activate|ZFS|Raid1|mdraid|drbd|iscsi|rbd");
+        return isFileSystem() || (isOcf() && BLOCK_DEVICES.contains(type));
+    }
+
+    public boolean isFileSystem() {
+        return isOcf() ? type.equals("Filesystem") || type.equals("ZFS") : type.endsWith(".mount");
+    }
+
+    /// Whether the agent is known to serve storage to other hosts.
+    public boolean exportsStorage() {
+        return STORAGE_SERVERS.matcher(type).matches();
     }
 
     public boolean isDrbd() {

@@ -80,6 +80,8 @@ public enum Behavior {
     AWAIT_STORAGE,
     /// The last current copy of a DRBD resource stays on its drained host, with what needs it.
     KEEP_LAST_COPY,
+    /// A resource is ordered and colocated with the storage that it uses, even if no constraint says so.
+    TIE_TO_STORAGE,
     /// A resource whose start waits for an unmount, such as an NFS server that moves, is stopped only after that.
     UNMOUNT_FIRST,
 

@@ -92,6 +92,11 @@ public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn
         return concurrentFencingBuiltIn || !release.below(V3);
     }
 
+    /// Returns the default of the cluster option `fence-remote-without-quorum`. Releases without it act as if it were true.
+    public boolean fencesRemoteWithoutQuorumByDefault() {
+        return release.below(V3_0_1);
+    }
+
     /// Whether its daemons send long messages in parts, instead of compressing them.
     public boolean sendsMessagesInParts() {
         return !release.below(V3_0_1);

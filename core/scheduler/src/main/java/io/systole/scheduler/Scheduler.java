@@ -179,7 +179,7 @@ public final class Scheduler {
         var chosen = ActionSelection.choose(planning);
         // The remaining stages only adjust the chosen actions: timeouts, marks and sequence.
         MigrationTimeout.setOnCleanUps(chosen, inventory.policy());
-        ShutdownStops.limitTimeouts(chosen, inventory.options());
+        ShutdownStops.limitTimeouts(chosen, inventory);
         ChangeMonitorPlanner.mark(chosen, planning.situation(), planning.drift());
         if (inventory.policy().has(Behavior.AWAIT_SERVICE_IN_BACKGROUND))
             AwaitedServices.markStarts(chosen);

@@ -1,6 +1,7 @@
 package io.systole.simulated;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.DrbdReport;
 import io.systole.cib.status.MemoryReport;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.report.HostPlatform;
@@ -56,7 +57,8 @@ final class AgentAttributes {
         return ruleAttributes.contains(name)
                 || name.startsWith(SCORE)
                 || name.startsWith("#health")
-                || List.of(MemoryReport.ATTRIBUTE, HostPlatform.ATTRIBUTE).contains(name);
+                || List.of(DrbdReport.ATTRIBUTE, MemoryReport.ATTRIBUTE, HostPlatform.ATTRIBUTE)
+                        .contains(name);
     }
 
     /// Returns the promotion score that an agent sets when it starts: that of current data for DRBD, or else an arbitrary positive one, which makes the instance

@@ -1,9 +1,17 @@
 package io.systole.simulated;
 
+import io.systole.cib.Cib;
+import io.systole.cib.document.Element;
+import io.systole.cib.status.DrbdReport;
 import io.systole.cib.xml.CibReader;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.DependencyGraph;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.model.NodeName;
+import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.storage.StorageUse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,7 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Injects the faults of storage into the simulated cluster: a mount that hangs, and a copy of DRBD that is behind.
+/// Injects the faults of storage into the simulated cluster: a mount that hangs, and a copy of DRBD that is behind or disconnected.
 public final class SimulatedStorage {
     /// The score that LINBIT's agent gives to current data.
     static final String CURRENT = "10000";
@@ -20,6 +28,10 @@ public final class SimulatedStorage {
     private record Outage(
             String storage, List<String> users, List<NodeName> hosts, Instant until) {}
 
+    private record Cut(String resource, NodeName host, Instant until) {}
+
+    private final List<Cut> cuts = new ArrayList<>();
+    private boolean isWatching;
     private final SimulatedCluster cluster;
     private final SimulatedTime time;
     private final List<Outage> outages = new ArrayList<>();
@@ -42,10 +54,17 @@ public final class SimulatedStorage {
 
     /// Returns the storage, and the resources that are directly tied to it.
     public List<String> frozenWith(String storage) {
-        var graph = new DependencyGraph(CibReader.fromTree(cluster.document()));
+        Cib cib = CibReader.fromTree(cluster.document());
+        var graph = new DependencyGraph(cib);
+        List<StorageUse> uses = Scheduler.observe(cib, time.now()).storageUses();
         return cluster.resources().all().stream()
                 .filter(it ->
                         it.equals(storage)
+                                || uses.stream()
+                                        .anyMatch(use ->
+                                                !use.isPresumed()
+                                                        && use.user().equals(it)
+                                                        && graph.overlap(use.storage(), storage))
                                 || (graph.localNeeds(it).contains(storage)
                                         && graph.path(it, storage, DependencyGraph.Effect.MAY_STOP)
                                                 .filter(path -> path.size() == 1)
@@ -68,6 +87,70 @@ public final class SimulatedStorage {
                 .map(it -> Duration.between(time.now(), it.until()))
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
+    }
+
+    /// Cuts the replication link of this host, without DRBD's fencing. A primary keeps its score, so only the reports show it.
+    public void disconnect(String resource, NodeName host, Duration length) {
+        var cut = new Cut(resource, host, time.now().plus(length));
+        if (!isWatching)
+            cluster.watch(_ -> {
+                if (!cuts.isEmpty()) time.after(Duration.ZERO, this::reportLinks);
+            });
+        isWatching = true;
+        cuts.add(cut);
+        if (cluster.running().runs(resource, host)
+                && cluster.running().role(resource, host) != Role.PROMOTED)
+            cluster.report(host, AgentAttributes.SCORE + resource, "1000");
+        reportLinks();
+        time.after(
+                length,
+                () -> {
+                    cuts.remove(cut);
+                    reportLinks();
+                    if (cluster.running().runs(resource, host))
+                        cluster.report(host, AgentAttributes.SCORE + resource, CURRENT);
+                });
+    }
+
+    /// Whether what is written on one of the hosts fails to reach the other.
+    public boolean isCut(String resource, NodeName one, NodeName other) {
+        return cuts.stream()
+                .anyMatch(it ->
+                        it.resource.equals(resource)
+                                && (it.host.equals(one) || it.host.equals(other)));
+    }
+
+    private void reportLinks() {
+        for (SimulatedHost host : cluster.hosts()) {
+            if (!host.isUp() || !CibValues.isOnline(cluster.document(), host.name())) continue;
+            String value =
+                    DrbdReport.format(
+                            cuts.stream()
+                                    .filter(it -> it.host.equals(host.name()))
+                                    .map(it ->
+                                            new DrbdReport(
+                                                    drbdName(it.resource),
+                                                    DrbdReport.Disk.CURRENT,
+                                                    DrbdReport.Link.CONNECTING,
+                                                    DrbdReport.Fencing.NONE,
+                                                    List.of(),
+                                                    List.of()))
+                                    .distinct()
+                                    .toList());
+            if (!value.equals(
+                    CibValues.transientAttribute(
+                                    cluster.document(), host.name(), DrbdReport.ATTRIBUTE)
+                            .orElse(""))) cluster.report(host.name(), DrbdReport.ATTRIBUTE, value);
+        }
+    }
+
+    private String drbdName(String resource) {
+        return ResourceSettings.find(cluster.document(), resource).stream()
+                .flatMap(Element::selfAndDescendants)
+                .filter(it -> it.attribute("name", "").equals("drbd_resource"))
+                .map(it -> it.attribute("value", ""))
+                .findFirst()
+                .orElse(resource);
     }
 
     /// Sets the promotion scores that LINBIT's agent has while the copy on this host is resynchronized, and afterwards.

@@ -48,11 +48,11 @@ final class Tables {
                     situation    | inventory transfer migrationhistory hostfact service alarm storage
                     status       | inventory transfer migrationhistory hostfact service alarm situation storage
                     drift        | inventory migrationhistory situation
-                    observe      | inventory transfer migrationhistory hostfact service alarm situation drift storage
-                    constraint   | inventory situation
+                    constraint   | inventory situation storage
                     verification | inventory transfer migrationhistory hostfact situation constraint
                     placement    | inventory transfer migrationhistory situation storage hostfact
                     need         | inventory migrationhistory situation constraint placement storage alarm
+                    observe      | inventory transfer migrationhistory hostfact service alarm situation drift storage constraint need
                     preference   | inventory transfer migrationhistory situation constraint placement
                     capacity     | inventory situation placement constraint
                     colocation   | inventory constraint placement
@@ -77,7 +77,7 @@ final class Tables {
                     ban          | inventory hostfact situation constraint placement need plan outage replanning
                     hold         | inventory transfer migrationhistory situation constraint placement need plan outage replanning ban storage
                     candidate    | inventory transfer migrationhistory hostfact situation constraint placement need plan outage replanning hold
-                    explain      | inventory transfer migrationhistory hostfact service alarm situation drift observe constraint placement plan outage recovery storage
+                    explain      | inventory transfer migrationhistory hostfact service alarm situation drift observe constraint placement plan outage recovery storage need
                     .            | *
                     """);
 

@@ -17,14 +17,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Applies an advised command to a CIB, as the real tool would. It reads only the command's text.
-record AdvisedShell(Element cib, Policy policy) {
+public record AdvisedShell(Element cib, Policy policy) {
     private static final Pattern WORD = Pattern.compile("'((?:[^']|'\\\\'')*)'|(\\S+)");
 
     private static final String READING =
             "systole (why-not|history|fence status|maintenance status).*|systole .* --plan|stonith_admin --list-registered|crm_mon .*";
 
     /// Empty for a command that it does not know.
-    Optional<AdvisedShell> run(String command) {
+    public Optional<AdvisedShell> run(String command) {
         List<String> words =
                 WORD.matcher(command)
                         .results()
@@ -122,7 +122,13 @@ record AdvisedShell(Element cib, Policy policy) {
                 it -> it.is(update.name()) && it.id().equals(update.id()),
                 old -> {
                     Element changed = old;
-                    for (String name : List.of("kind", "score", "with-rsc-role"))
+                    for (String name :
+                            List.of(
+                                    "kind",
+                                    "score",
+                                    "with-rsc-role",
+                                    "first-action",
+                                    "then-action"))
                         if (update.attribute(name).isPresent())
                             changed = changed.with(name, update.attribute(name, ""));
                     return changed;

@@ -30,6 +30,7 @@ class BehaviorTest {
             case RESPECT_STRAY_GUESTS -> "a-vm-that-a-hypervisor-reports-is-not-started-again";
             case AWAIT_STORAGE -> "storage-that-answers-on-no-host-is-waited-for";
             case KEEP_LAST_COPY -> "the-only-current-copy-stays-on-its-drained-host";
+            case TIE_TO_STORAGE -> "a-vm-that-is-only-ordered-stays-with-its-mount";
             case UNMOUNT_FIRST -> "an-nfs-server-stops-after-its-next-host-has-unmounted";
             case MIGRATE_REPLICAS_IN_TURN -> "vms-that-are-kept-apart-migrate-in-turn";
             case COUNT_MEASURED_MEMORY -> "a-drain-finds-the-only-way-in-which-the-vms-fit";

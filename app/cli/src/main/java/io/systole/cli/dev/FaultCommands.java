@@ -29,6 +29,7 @@ final class FaultCommands {
                     "port HOST no-carrier|silent|host-only|up  its switch port for the guests' network fails, or works",
                     "stall-storage RESOURCE [SECONDS]  it hangs on all hosts, with what uses it (180)",
                     "resync RESOURCE HOST [SECONDS]  its copy of DRBD there is behind (180)",
+                    "disconnect RESOURCE HOST [SECONDS]  its copy of DRBD there loses the link (180)",
                     "fail RESOURCE        a resource dies where it runs",
                     "fail-stop RESOURCE   its next stop fails, after which its host has to be fenced",
                     "fail-migration VM HOST [TIMES]  its next migrations there fail",
@@ -85,6 +86,14 @@ final class FaultCommands {
                     case "stall-storage" -> stallStorage(resource(), seconds(2));
                     case "resync" ->
                             resync(
+                                    name(
+                                            1,
+                                            "promotable resource",
+                                            List.copyOf(cluster.resources().promotable())),
+                                    host(2),
+                                    seconds(3));
+                    case "disconnect" ->
+                            disconnect(
                                     name(
                                             1,
                                             "promotable resource",
@@ -189,6 +198,12 @@ final class FaultCommands {
         cluster.storage()
                 .hang(storage, cluster.hosts().stream().map(SimulatedHost::name).toList(), length);
         return "%s hangs on all hosts for %d s.".formatted(storage, length.toSeconds());
+    }
+
+    private String disconnect(String resource, NodeName host, Duration length) {
+        cluster.storage().disconnect(resource, host, length);
+        return "The copy of %s on %s is disconnected for %d s."
+                .formatted(resource, host, length.toSeconds());
     }
 
     private String resync(String resource, NodeName host, Duration length) {

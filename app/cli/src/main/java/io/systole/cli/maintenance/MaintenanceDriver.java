@@ -264,7 +264,11 @@ final class MaintenanceDriver {
                             HostStateText.blocked(current.get(), blocked)
                                     + "\nTo continue without it: systole maintenance skip && "
                                     + work.resumption())
-                    : new Progress.UnderWay("");
+                    : new Progress.UnderWay(
+                            view.snapshot()
+                                    .awaitedCopyOn(current.get())
+                                    .map(it -> it.describeWait("refill"))
+                                    .orElse(""));
         if (work.ready().isPresent() && MaintenanceRun.dueHost(view).isPresent())
             return new Progress.Done("");
         if (!view.isSettled() || run.containsValue(State.WAITING))

@@ -93,6 +93,11 @@ public final class Simulate extends Command {
         warnings.addAll(report.warnings());
         report.schedule().flatMap(it -> it.warning()).ifPresent(warnings::add);
         report.schedule()
+                .ifPresent(plan ->
+                        plan.explanation()
+                                .oldData()
+                                .forEach(it -> warnings.add(it.describe() + ".")));
+        report.schedule()
                 .ifPresent(schedule ->
                         schedule.explanation()
                                 .shortfalls()

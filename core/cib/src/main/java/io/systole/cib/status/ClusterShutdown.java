@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -103,6 +104,11 @@ public record ClusterShutdown(
                 .anyMatch(it ->
                         it.group("cancelled") == null
                                 && !marked(document, MARK + it.group("at")).isEmpty());
+    }
+
+    /// Whether the stop of a VM with these parameters saves its memory. That must not be cut short: half a state file would keep it from starting.
+    public static boolean savesGuest(Map<String, String> parameters) {
+        return !parameters.getOrDefault("snapshot", "").isEmpty();
     }
 
     public static boolean isMark(String name) {

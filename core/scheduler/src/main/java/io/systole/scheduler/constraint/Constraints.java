@@ -5,12 +5,15 @@ import io.systole.cib.config.ConstraintDefinition.ColocationDefinition;
 import io.systole.cib.config.ConstraintDefinition.LocationDefinition;
 import io.systole.cib.config.ConstraintDefinition.OrderDefinition;
 import io.systole.cib.config.ConstraintDefinition.TicketDefinition;
+import io.systole.model.Behavior;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.storage.StorageUse;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -18,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// All constraints of a CIB, configured and implied, resolved to resources and nodes. [#resolve] builds them once, and placement
 /// and action planning read them.
@@ -39,15 +44,28 @@ public final class Constraints {
     /// The `on-move` setting of each ordering, by constraint id.
     private final Map<String, OnMove> onMove = new HashMap<>();
 
+    private final Situation situation;
+    private final Supplier<TieGraph> graph;
+    private @Nullable StorageTies storage;
+
     private Constraints(
-            int resources,
+            Situation situation,
             List<Ordering> orderings,
+            List<Colocation> configuredColocations,
             List<Location> locations,
             ColocationIndex colocations,
             TicketReader tickets) {
-        this.orderings = List.copyOf(orderings);
+        this.orderings = new ArrayList<>(orderings);
+        this.situation = situation;
+        this.graph =
+                () ->
+                        new TieGraph(
+                                situation.inventory(),
+                                orderings,
+                                configuredColocations,
+                                this::onMove);
         this.locations = List.copyOf(locations);
-        this.locationsByResource = byResource(resources, locations);
+        this.locationsByResource = byResource(situation.inventory().all().size(), locations);
         this.colocations = colocations;
         this.ticketEffects = List.copyOf(tickets.effects);
         this.demands = List.copyOf(tickets.demands);
@@ -64,6 +82,7 @@ public final class Constraints {
         var targets = new ConstraintTargets(inventory, situation);
         var locations = new ArrayList<Location>();
         var orderings = new ArrayList<Ordering>();
+        var configuredColocations = new ArrayList<Colocation>();
         var colocations = new ColocationIndex(inventory.all().size());
         var locationReader = new LocationReader(inventory, situation, targets, locations::add);
         var orderReader = new OrderReader(targets, inventory.cib().pacemaker(), orderings::add);
@@ -74,6 +93,7 @@ public final class Constraints {
                         inventory.options().health(),
                         colocation -> {
                             colocations.add(colocation);
+                            configuredColocations.add(colocation);
                             if (colocation.score().isMinusInfinity())
                                 orderings.addAll(SeparationOrders.of(colocation));
                         });
@@ -90,14 +110,21 @@ public final class Constraints {
         }
         var constraints =
                 new Constraints(
-                        inventory.all().size(),
+                        situation,
                         orderings,
+                        configuredColocations,
                         locations.reversed(),
                         colocations,
                         ticketReader);
         for (ConstraintDefinition definition : inventory.cib().configuration().constraints())
             if (definition instanceof OrderDefinition order)
                 constraints.onMove.put(order.id(), OnMove.of(order));
+        if (inventory.policy().has(Behavior.TIE_TO_STORAGE) && StorageTies.mayExistIn(inventory)) {
+            var supplied = new ArrayList<Ordering>();
+            constraints.storage().supply(supplied::add, colocations::add);
+            // They come first, because a weaker ordering of the same actions would hide them.
+            constraints.orderings.addAll(0, supplied);
+        }
         // The implied colocations come last, because they depend on which resources the tickets
         // have frozen.
         var implied =
@@ -124,11 +151,18 @@ public final class Constraints {
     /// Returns the configured orderings in configuration order. Those implied by groups and clones are created with their
     /// actions.
     public List<Ordering> orderings() {
-        return orderings;
+        return Collections.unmodifiableList(orderings);
+    }
+
+    public StorageTies storage() {
+        if (storage == null) storage = new StorageTies(situation, graph.get());
+        return storage;
     }
 
     /// Returns the `on-move` setting of this ordering, or else that of its dependant, `then`.
     public OnMove onMove(String constraintId, Resource then) {
+        if (StorageUse.isSupplied(constraintId) && OnMove.of(then) == OnMove.KEEP)
+            return OnMove.UNSPECIFIED;
         OnMove configured = onMove.getOrDefault(constraintId, OnMove.UNSPECIFIED);
         return configured == OnMove.UNSPECIFIED ? OnMove.of(then) : configured;
     }

@@ -52,6 +52,7 @@ public final class Explanation {
     private final ImpactAnalysis analysis;
     private final List<ImpactAnalysis> rounds;
     private @Nullable DecidedPlan decided;
+    private @Nullable List<Reason.OldData> oldData;
 
     /// @param analysis the final plan, with its interruptions
     /// @param rounds the plans of all planning rounds of this decision, in order
@@ -78,6 +79,12 @@ public final class Explanation {
 
     public Summary summary() {
         return summary;
+    }
+
+    /// Returns the starts and promotions on copies of DRBD that are known to lack writes.
+    public List<Reason.OldData> oldData() {
+        if (oldData == null) oldData = OldDataFinder.find(analysis);
+        return oldData;
     }
 
     /// Returns where the plan falls short of what the CIB asks for.
@@ -175,6 +182,10 @@ public final class Explanation {
         if (observation().isAllOnStandby() && primitive.isVm())
             causes.add(new Reason.AllOnStandby().asLeaf());
         addFailedCheck(primitive, causes);
+        for (Reason.OldData it : oldData())
+            if (it.resource().equals(primitive.plainName())
+                    && assignment.node(primitive).map(Node::name).equals(Optional.of(it.node())))
+                causes.add(it.asLeaf());
         // The operator's `--reason` is added, unless a cause already names a request.
         if (Cause.reasons(causes).stream().noneMatch(Reason.Requested.class::isInstance))
             primitive
@@ -386,6 +397,14 @@ public final class Explanation {
                 .inventory()
                 .node(node.value())
                 .filter(it -> situation.of(it).isDrained())
+                .isPresent();
+    }
+
+    public boolean isToBeFenced(NodeName node) {
+        return situation
+                .inventory()
+                .node(node.value())
+                .filter(it -> situation.of(it).unclean())
                 .isPresent();
     }
 }

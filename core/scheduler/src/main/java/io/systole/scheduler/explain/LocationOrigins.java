@@ -17,6 +17,7 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.inventory.ResourceDiscovery;
+import io.systole.scheduler.storage.Replication;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class LocationOrigins {
     static final String NOTE = "systole-reason";
 
     /// The prefix of the ids of the constraints that DRBD's fence handler creates.
-    private static final String DRBD = "drbd-fence-by-handler";
+    private static final String DRBD = Replication.FENCE_CONSTRAINT;
 
     private static final String HEALTH = "#health";
 

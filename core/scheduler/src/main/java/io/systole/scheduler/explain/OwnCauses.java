@@ -1,5 +1,7 @@
 package io.systole.scheduler.explain;
 
+import io.systole.cib.Cib;
+import io.systole.cib.config.VersionDependence;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.NodeState;
 import io.systole.model.ExecutionStatus;
@@ -62,7 +64,7 @@ final class OwnCauses {
                 found.add(
                         new Reason.MayStillRun(name, node.name(), /* maintenance= */ true)
                                 .asLeaf());
-        if (primitive.isRemoved()) found.add(new Reason.Removed(name).asLeaf());
+        if (primitive.isRemoved()) found.add(removal(primitive).asLeaf());
         if (activity.blocked())
             found.add(
                     blockedByMigration(primitive)
@@ -433,5 +435,23 @@ final class OwnCauses {
         if (condition.shuttingDown()) return Reason.NodeState.SHUTTING_DOWN;
         if (condition.standbyOnFail()) return Reason.NodeState.STANDBY_AFTER_FAILURE;
         return condition.standby() ? Reason.NodeState.STANDBY : Reason.NodeState.MAINTENANCE;
+    }
+
+    private Reason removal(Primitive primitive) {
+        Cib cib = situation.inventory().cib();
+        return (cib.pacemaker().runsLegacyResources()
+                        ? List.<VersionDependence>of()
+                        : VersionDependence.in(cib.root()))
+                .stream()
+                        .filter(it ->
+                                it.dropsResource()
+                                        && (primitive.baseId().equals(it.resource())
+                                                || primitive
+                                                        .baseId()
+                                                        .startsWith(it.resource() + "-rkt-")))
+                        .findFirst()
+                        .<Reason>map(
+                                it -> new Reason.Unsupported(primitive.plainName(), it.describe()))
+                        .orElse(new Reason.Removed(primitive.plainName()));
     }
 }

@@ -448,6 +448,19 @@ public sealed interface Reason {
     /// The reason that an operator gave for the latest request about the resource.
     record Note(String resource, String detail) implements Reason {}
 
+    /// It starts, or is promoted, on a copy of DRBD that is not current.
+    ///
+    /// @param partner the DRBD resource
+    record OldData(String resource, NodeName node, String partner) implements Reason {
+        public String describe() {
+            return "%s may get old data on %s: that copy of %s was disconnected or behind"
+                    .formatted(resource, node, partner);
+        }
+    }
+
+    /// Pacemaker 3 ignores it, although it is configured.
+    record Unsupported(String resource, String detail) implements Reason {}
+
     /// A constraint that DRBD's fence handler made.
     record DrbdFence(String constraint, NodeName node) implements Reason {}
 

@@ -118,6 +118,8 @@ final class ReasonText {
             case Reason.Unfencing(var name) ->
                     name
                             + " requires unfencing, and its node has to be unfenced: a fence device is new there, or has changed";
+            case Reason.OldData it -> it.describe();
+            case Reason.Unsupported(var name, var detail) -> name + " is ignored: " + detail;
             case Reason.Removed(var name) ->
                     name + " was removed from the configuration, or is one instance too many";
             case Reason.Disabled(var name, var isRequested) ->

@@ -4,6 +4,7 @@ import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.storage.StorageUse;
 import java.util.Optional;
 
 /// The constraint, group or container that ties two resources together or keeps them apart, as explanations name it.
@@ -20,7 +21,10 @@ public record ResourceLink(Kind kind, String id) {
     /// Returns a text such as `constraint 'web-with-db'`.
     public String describe() {
         return switch (kind) {
-            case CONSTRAINT -> "constraint '" + id + "'";
+            case CONSTRAINT ->
+                    StorageUse.isSupplied(id)
+                            ? "the use of the storage"
+                            : "constraint '" + id + "'";
             case GROUP -> "group '" + id + "'";
             case CONTAINER -> "container '" + id + "'";
         };

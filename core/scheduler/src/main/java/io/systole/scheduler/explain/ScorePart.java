@@ -5,6 +5,7 @@ import io.systole.model.Score;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution;
+import io.systole.scheduler.storage.StorageUse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,6 +64,7 @@ public record ScorePart(Kind kind, String by, Score points) {
             return "location '%s', which a move, ban or pin has left".formatted(by);
         // For INSTANCE and ROLE, `by` is only a label, such as `collective_limit_reached`.
         if (by.isEmpty() || kind == Kind.INSTANCE || kind == Kind.ROLE) return kind.words;
+        if (StorageUse.isSupplied(by)) return kind.words + " (use of storage)";
         return by.startsWith("#")
                 ? kind.words + " (" + by.substring(1).replace('-', ' ') + ")"
                 : kind.words + " '" + by + "'";

@@ -5,17 +5,18 @@ import io.systole.model.NodeName;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.need.ReplicationFinder;
 import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.replanning.RunningResources;
-import io.systole.scheduler.situation.ReplicationFinder;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.storage.Replication;
 import io.systole.scheduler.storage.StorageOutage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -35,7 +36,7 @@ record StorageHolds(Situation situation, RunningResources running, Needs needs) 
                             .filter(it -> situation.of(it).isDrained())
                             .map(Node::name)
                             .toList();
-            for (Replication it : ReplicationFinder.find(situation))
+            for (Replication it : ReplicationFinder.find(situation, running::constraints))
                 if (it.dependsOn(drained)) holds.addAll(ofLastCopy(it));
         }
         return holds;
@@ -49,6 +50,27 @@ record StorageHolds(Situation situation, RunningResources running, Needs needs) 
                     affectedBy(outage).filter(it -> it.isUnique() && isDown(it)).toList())
                 for (Node node : situation.inventory().nodes())
                     bans.add(new Holds.Ban(user, node, new BanReason.AwaitsStorage(outage)));
+        if (situation.inventory().policy().has(Behavior.KEEP_LAST_COPY))
+            for (Replication it : ReplicationFinder.find(situation, running::constraints))
+                bans.addAll(fromStaleCopies(it));
+        return bans;
+    }
+
+    /// Keeps the VMs from moving to a copy that is not current. One that has failed may read through a connected peer, and one that is down may start anywhere.
+    private List<Holds.Ban> fromStaleCopies(Replication replication) {
+        var bans = new ArrayList<Holds.Ban>();
+        for (Node node : situation.inventory().nodes()) {
+            Replication.Copy copy = replication.on(node.name());
+            if (copy.isFitForMigration()) continue;
+            for (String id : replication.vms()) {
+                var vm = (Primitive) situation.inventory().resource(id).orElseThrow();
+                var activity = situation.of(vm);
+                if ((situation.isServing(vm) || (copy.isOld() && !isDown(vm)))
+                        && !activity.active().contains(node)
+                        && !activity.requiredNode().equals(Optional.of(node)))
+                    bans.add(new Holds.Ban(vm, node, new BanReason.StaleCopy(replication)));
+            }
+        }
         return bans;
     }
 

@@ -58,7 +58,9 @@ final class ClusterOptionsReader {
                 Sbd.of(cib.root()),
                 flag("concurrent-fencing", cib.pacemaker().fencesConcurrentlyByDefault()),
                 flag("startup-fencing", true),
-                flag("fence-remote-without-quorum", false),
+                flag(
+                        "fence-remote-without-quorum",
+                        cib.pacemaker().fencesRemoteWithoutQuorumByDefault()),
                 interval("priority-fencing-delay"),
                 interval("node-pending-timeout"),
                 isShutDown || flag("stop-all-resources", false),

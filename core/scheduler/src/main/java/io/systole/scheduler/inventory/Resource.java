@@ -271,4 +271,19 @@ public abstract sealed class Resource permits Primitive, Collective {
         forEachPrimitive(all::add);
         return all;
     }
+
+    /// Returns a primitive for each configured one at or below this resource: of a clone, those of its first instance. Bundles have none.
+    public List<Primitive> configuredPrimitives() {
+        return switch (this) {
+            case Bundle _ -> List.of();
+            case Clone _ ->
+                    children().isEmpty() ? List.of() : children().getFirst().configuredPrimitives();
+            case Primitive _, Group _ -> removed ? List.of() : primitives();
+        };
+    }
+
+    /// Returns what a constraint names in order to refer to this resource: its clone, or else itself.
+    public Resource constraintTarget() {
+        return top() instanceof Clone clone ? clone : this;
+    }
 }

@@ -88,7 +88,10 @@ final class RememberedParameters {
     private boolean isOutdated(HistoryEntry entry, Node node) {
         if (entry.interval().isRecurring()
                 || entry.isLastFailure()
-                || entry.task().equals(Task.NOTIFY)) return false;
+                || entry.task().equals(Task.NOTIFY)
+                // No host remembers its parameters, and they differ by the option that throttles a
+                // guest.
+                || entry.task().equals(Task.MIGRATE_TO)) return false;
         return switch (situation
                 .digests()
                 .compare(
@@ -113,6 +116,7 @@ final class RememberedParameters {
             var deletion = deletions.stream().filter(it -> it.isOn(node)).findFirst();
             if (deletion.isEmpty()
                     && !hasOnlyPassedCheck(history)
+                    && !mayHideProbe(history)
                     && history.record().entries().stream()
                             .noneMatch(RememberedParameters::isUnexpectedProbeResult)) continue;
             Action reminder =
@@ -126,6 +130,16 @@ final class RememberedParameters {
             return Optional.of(reminder);
         }
         return Optional.empty();
+    }
+
+    /// Whether the stop after an earlier departure may have replaced an unexpected probe result, which leaves a last failure.
+    private static boolean mayHideProbe(OperationHistory history) {
+        var entries = history.record().entries();
+        return entries.stream().anyMatch(HistoryEntry::isLastFailure)
+                && entries.stream()
+                        .noneMatch(it ->
+                                !it.isLastFailure()
+                                        && (it.isProbe() || it.task().equals(Task.START)));
     }
 
     /// Whether a `migration-check` has replaced the only entry by which a change of the parameters would be noticed. That

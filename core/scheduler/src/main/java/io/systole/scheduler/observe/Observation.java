@@ -10,6 +10,8 @@ import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.constraint.StorageTies;
 import io.systole.scheduler.hostfact.StrayGuest;
 import io.systole.scheduler.hostfact.SuspectedHost;
 import io.systole.scheduler.hostfact.UnfitHosts;
@@ -20,15 +22,17 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnFail;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.ReplicationFinder;
 import io.systole.scheduler.observe.ResourceObserver.Pending;
 import io.systole.scheduler.service.BootWait;
 import io.systole.scheduler.service.ServiceHealth;
 import io.systole.scheduler.situation.NodeCondition;
-import io.systole.scheduler.situation.ReplicationFinder;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.situation.UncertainVmFinder;
 import io.systole.scheduler.storage.Replication;
 import io.systole.scheduler.storage.StorageOutage;
+import io.systole.scheduler.storage.StoragePaths;
+import io.systole.scheduler.storage.StorageUse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,6 +53,8 @@ public final class Observation {
 
     /// The names for [#knows], collected on first use.
     private @Nullable Set<String> names;
+
+    private @Nullable Constraints constraints;
 
     private Observation(Situation situation) {
         this.situation = situation;
@@ -265,7 +271,28 @@ public final class Observation {
     }
 
     public synchronized List<Replication> replications() {
-        return ReplicationFinder.find(situation);
+        return ReplicationFinder.find(situation, this::constraints);
+    }
+
+    public synchronized List<StorageUse> storageUses() {
+        return StorageTies.mayExistIn(situation.inventory())
+                ? constraints().storage().uses()
+                : List.of();
+    }
+
+    /// Whether the constraints would not keep the VM with this storage.
+    public synchronized boolean lacksTie(String vm, String storage) {
+        return constraints().storage().isMissing(vm, storage);
+    }
+
+    public synchronized StoragePaths storagePaths(NodeName host) {
+        return new StoragePaths(situation.inventory(), situation.inventory().node(host.value()));
+    }
+
+    private Constraints constraints() {
+        if (constraints == null)
+            constraints = Constraints.resolve(situation.inventory(), situation);
+        return constraints;
     }
 
     /// Returns the hosts for which the first starts after `systole shutdown` wait.

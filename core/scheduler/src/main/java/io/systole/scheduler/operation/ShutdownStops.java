@@ -3,28 +3,51 @@ package io.systole.scheduler.operation;
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.model.LenientParser;
 import io.systole.model.Task;
-import io.systole.scheduler.inventory.ClusterOptions;
+import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.plan.Action;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Shortens the stops of VMs for `systole shutdown --within`. Their agents end a guest by force shortly before the timeout.
 public final class ShutdownStops {
     private ShutdownStops() {}
 
-    public static void limitTimeouts(List<Action> chosen, ClusterOptions options) {
+    public static void limitTimeouts(List<Action> chosen, Inventory inventory) {
         Optional<Duration> limit =
-                options.shutdown()
+                inventory
+                        .options()
+                        .shutdown()
                         .filter(ClusterShutdown::isInForce)
                         .flatMap(ClusterShutdown::stopLimit);
         if (limit.isEmpty()) return;
-        long millis = limit.get().toMillis();
         for (Action action : chosen)
-            if (action.is(Task.STOP)
-                    && action.primitive().filter(Primitive::isVm).isPresent()
-                    && LenientParser.integer(action.meta().getOrDefault("timeout", "")).orElse(0)
-                            > millis) action.setMeta("timeout", Long.toString(millis));
+            if (action.is(Task.STOP))
+                action.primitive()
+                        .filter(Primitive::isVm)
+                        .ifPresent(vm ->
+                                limit(
+                                        action,
+                                        inventory.parameters(vm, action.node()),
+                                        limit.get()));
+    }
+
+    private static void limit(Action stop, Map<String, String> parameters, Duration limit) {
+        if (ClusterShutdown.savesGuest(parameters)
+                || LenientParser.integer(stop.meta().getOrDefault("timeout", "")).orElse(0)
+                        <= limit.toMillis()) return;
+        stop.setMeta("timeout", Long.toString(limit.toMillis()));
+        // The agent `Xen` prefers this parameter to its default, which is two thirds of the
+        // timeout.
+        long wait = limit.toSeconds() * 2 / 3;
+        if (LenientParser.integer(parameters.getOrDefault("shutdown_timeout", "")).orElse(0)
+                > wait) {
+            var own = new LinkedHashMap<>(stop.ownParameters());
+            own.put("shutdown_timeout", Long.toString(wait));
+            stop.setOwnParameters(own);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.systole.scheduler.placement;
 
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.storage.Replication;
 import io.systole.scheduler.storage.StorageOutage;
 import java.util.Optional;
 
@@ -33,6 +34,9 @@ public sealed interface BanReason {
     /// A start would lose what the guest has written to another image.
     record DiskOutdated(OutdatedDisk disk) implements BanReason {}
 
+    /// The node's copy of the VM's storage is disconnected or behind.
+    record StaleCopy(Replication replication) implements BanReason {}
+
     /// A start would hang.
     record AwaitsStorage(StorageOutage outage) implements BanReason {}
 
@@ -62,6 +66,7 @@ public sealed interface BanReason {
             case InstanceNotReady it -> Optional.of(it.instance());
             case Unfit _,
                     DiskOutdated _,
+                    StaleCopy _,
                     AwaitsStorage _,
                     Shutdown _,
                     Displaced _,
@@ -84,6 +89,7 @@ public sealed interface BanReason {
             case InstanceNotReady _ -> "it needs " + other + ", which is not ready there";
             case Unfit it -> it.defect();
             case DiskOutdated it -> it.disk().describe();
+            case StaleCopy it -> it.replication().describe();
             case AwaitsStorage it -> it.outage().describe();
             case NoRoom _ -> "that node has no room for it";
             case CannotStart _ -> "it can't start yet, and another resource needs the room";

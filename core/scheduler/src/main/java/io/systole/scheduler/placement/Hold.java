@@ -7,6 +7,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.storage.StorageUse;
 import java.util.Optional;
 
 /// Keeps a resource on its node, even if the node's state or colocated resources would make it leave. The policy `continuity`
@@ -42,7 +43,12 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
                             ? "no setting allows its interruption"
                             : "moving it would interrupt " + other.plainName();
             case HoldReason.Accompanies(var other, var bond) ->
-                    "it is colocated with %s (%s), which stays".formatted(other.plainName(), bond);
+                    "it is colocated with %s (%s), which stays"
+                            .formatted(
+                                    other.plainName(),
+                                    StorageUse.isSupplied(bond)
+                                            ? "by the use of the storage"
+                                            : bond);
             case HoldReason.NeededBy(var user, var where, var isUncertain, var migrates) ->
                     user.plainName()
                             + (isUncertain

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /// The deadline by which VMs must have migrated off a node that shuts down.
 ///
@@ -28,12 +29,15 @@ public record ShutdownDeadline(Instant requested, Duration escalation) {
                         .map(text -> LenientParser.integer(text).orElse(0))
                         .orElse(0L);
         return new ShutdownDeadline(
-                Instant.ofEpochSecond(since),
-                options.raw("shutdown-escalation")
-                        .flatMap(Interval::parse)
-                        .map(Interval::toDuration)
-                        .filter(Duration::isPositive)
-                        .orElse(USUAL_ESCALATION));
+                Instant.ofEpochSecond(since), escalation(options.raw("shutdown-escalation")));
+    }
+
+    /// @param option the value of `shutdown-escalation`
+    public static Duration escalation(Optional<String> option) {
+        return option.flatMap(Interval::parse)
+                .map(Interval::toDuration)
+                .filter(Duration::isPositive)
+                .orElse(USUAL_ESCALATION);
     }
 
     /// Returns the deadline.

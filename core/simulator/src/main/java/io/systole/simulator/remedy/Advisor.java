@@ -302,7 +302,10 @@ public final class Advisor {
         String name = outcome.name();
         var direct = why.causes().stream().map(Cause::reason).toList();
         if (direct.stream().anyMatch(Reason::isInDoubt)) return Optional.empty();
-        boolean isRemoved = direct.stream().anyMatch(Reason.Removed.class::isInstance);
+        boolean isRemoved =
+                direct.stream()
+                        .anyMatch(it ->
+                                it instanceof Reason.Removed || it instanceof Reason.Unsupported);
         boolean shouldStop =
                 isRemoved || direct.stream().anyMatch(Reason.Disabled.class::isInstance);
         if (shouldStop && !outcome.after().isEmpty()) return Optional.of(new Goal.Stopped(name));

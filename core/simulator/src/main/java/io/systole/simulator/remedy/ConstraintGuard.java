@@ -2,6 +2,7 @@ package io.systole.simulator.remedy;
 
 import io.systole.model.Score;
 import io.systole.scheduler.explain.ConstraintEffects;
+import io.systole.scheduler.storage.StorageUse;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,7 +63,7 @@ record ConstraintGuard(
                         it.after() == ConstraintEffects.State.MET
                                 || (it.after() == ConstraintEffects.State.IDLE
                                         && it.score().isMandatory()))
-                .filter(it -> !mayRelax(it))
+                .filter(it -> !mayRelax(it) && !StorageUse.isSupplied(it.id()))
                 .anyMatch(it ->
                         states.getOrDefault(key(it), ConstraintEffects.State.BROKEN)
                                 == ConstraintEffects.State.BROKEN);

@@ -83,8 +83,7 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
             case Change.Meta it -> List.of(it.name(), it.value(), harm);
             case Change.OptionalOrder _ -> List.of(Change.OptionalOrder.class, harm);
             case Change.ConstraintEdit it -> it.attributes();
-            case Change.NewConstraint it ->
-                    List.of(Change.NewConstraint.class, it.element().name());
+            case Change.NewConstraint _ -> Change.NewConstraint.class;
             case Change.OperationEdit it -> List.of(it.task(), it.name(), it.value());
             case Change.CleanUp it -> cleanUpOf(it, /* resources= */ "");
             case Change.Capacity it -> it.node();

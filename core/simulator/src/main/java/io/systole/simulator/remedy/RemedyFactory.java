@@ -16,6 +16,7 @@ import io.systole.model.Score;
 import io.systole.model.Task;
 import io.systole.model.XmlText;
 import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.storage.StorageUse;
 import io.systole.simulator.Modification;
 import io.systole.simulator.remedy.Remedy.Harm;
 import java.time.Duration;
@@ -222,22 +223,33 @@ public final class RemedyFactory {
                 new Change.ConstraintEdit(id, sorted));
     }
 
-    public Stream<Remedy> orderAfterPromotion(String resource, String clone) {
+    public Stream<Remedy> order(StorageUse use) {
         return create(
-                Element.of("rsc_order", "id", resource + "-after-promoted-" + clone)
-                        .with("first", clone)
-                        .with("first-action", "promote")
-                        .with("then", resource)
+                Element.of("rsc_order", "id", unusedId(use, "after"))
+                        .with("first", use.storage())
+                        .with("first-action", use.isPromoted() ? "promote" : "start")
+                        .with("then", use.user())
                         .with("then-action", "start"));
     }
 
-    public Stream<Remedy> colocateWithPromoted(String resource, String clone) {
+    public Stream<Remedy> colocate(StorageUse use) {
+        Element colocation =
+                Element.of("rsc_colocation", "id", unusedId(use, "with"))
+                        .with("rsc", use.user())
+                        .with("with-rsc", use.storage());
         return create(
-                Element.of("rsc_colocation", "id", resource + "-with-promoted-" + clone)
-                        .with("rsc", resource)
-                        .with("with-rsc", clone)
-                        .with("with-rsc-role", "Promoted")
+                (use.isPromoted() ? colocation.with("with-rsc-role", "Promoted") : colocation)
                         .with("score", "INFINITY"));
+    }
+
+    private String unusedId(StorageUse use, String relation) {
+        String id =
+                use.user()
+                        + "-"
+                        + relation
+                        + (use.isPromoted() ? "-promoted-" : "-")
+                        + use.storage();
+        return configured.constraint(id).isPresent() ? id + "-mandatory" : id;
     }
 
     private Stream<Remedy> create(Element constraint) {

@@ -63,13 +63,20 @@ final class RemedyFilter {
     Optional<Fix> pass(Goal goal, List<Remedy> step) {
         if (!isOneStep(step) || !whatIf.reaches(goal, step)) return Optional.empty();
         for (RemedySimulator cluster : List.of(whatIf, present))
-            if (breaksConstraint(cluster, step) || fences(cluster, step)) return Optional.empty();
+            if (breaksConstraint(cluster, step)
+                    || fences(cluster, step)
+                    || StorageGuard.rejects(cluster, step)) return Optional.empty();
         var result = goal.outcomes(whatIf.of(step).schedule().explanation());
         if (endsRecovery(step) || onlyStallsDrain(goal, step, result)) return Optional.empty();
         // A step that only drains or returns hosts, or cleans up fence devices is taken as
-        // harmless for drains. For any other step the drains are simulated.
+        // harmless for drains. A new tie to storage is worth a worse drain. For any other step the
+        // drains are simulated.
         boolean mayWorsenDrains =
-                !step.stream().allMatch(it -> it.switchesHost() || cleansFenceDevice(it));
+                !step.stream()
+                        .allMatch(it ->
+                                it.switchesHost()
+                                        || cleansFenceDevice(it)
+                                        || it.change() instanceof Change.NewConstraint);
         // With `mayHold`, a step that sets `on-drain=stay` may block a drain that would otherwise
         // leave the resource down.
         if (mayWorsenDrains

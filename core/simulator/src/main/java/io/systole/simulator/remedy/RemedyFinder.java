@@ -297,6 +297,8 @@ final class RemedyFinder {
                     Reason.Stray _,
                     Reason.HostUnfit _,
                     Reason.DiskOutdated _,
+                    Reason.OldData _,
+                    Reason.Unsupported _,
                     Reason.AskedAgain _,
                     Reason.Unhealthy _,
                     Reason.ActiveTwice _,

@@ -11,9 +11,11 @@ import io.systole.scheduler.explain.ConstraintEffects;
 import io.systole.scheduler.explain.NodeChange;
 import io.systole.scheduler.explain.Outcome;
 import io.systole.scheduler.explain.ResourceChange;
+import io.systole.scheduler.storage.StorageUse;
 import io.systole.simulator.CibPruner;
 import io.systole.simulator.Simulation;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,7 @@ final class RemedySimulator {
 
     private @Nullable ConstraintEffects effects;
     private @Nullable DrainSimulator drains;
+    private @Nullable List<StorageUse> storageUses;
     private int plans;
 
     /// The result of simulating some remedies.
@@ -76,6 +79,11 @@ final class RemedySimulator {
         return effects;
     }
 
+    List<StorageUse> storageUses() {
+        if (storageUses == null) storageUses = original.explanation().observation().storageUses();
+        return storageUses;
+    }
+
     /// Returns how many plans have been made.
     int plans() {
         return plans;
@@ -103,8 +111,32 @@ final class RemedySimulator {
 
     /// Returns the result of applying these remedies together.
     Attempt of(List<Remedy> remedies) {
+        List<Change> changes = remedies.stream().map(Remedy::change).toList();
+        Attempt attempt = attempts.computeIfAbsent(changes, this::attempt);
+        if (remedies.stream().noneMatch(Remedy::assumesRepair)
+                || evacuated(original).containsAll(evacuated(attempt.schedule()))) return attempt;
+        // The fencing of the other hosts does not wait until somebody has repaired one.
         return attempts.computeIfAbsent(
-                remedies.stream().map(Remedy::change).toList(), this::attempt);
+                Stream.concat(
+                                changes.stream(),
+                                Stream.of(new Change.Option("evacuate-before-fencing", "0")))
+                        .toList(),
+                this::attempt);
+    }
+
+    /// Returns the VMs that migrate off a host which the plan without remedies fences, and which this plan has not saved.
+    private List<String> evacuated(Schedule plan) {
+        List<NodeName> doomed =
+                fenced(original).stream().filter(plan.explanation()::isToBeFenced).toList();
+        return doomed.isEmpty()
+                ? List.of()
+                : plan.explanation().outcomes().stream()
+                        .filter(it ->
+                                it.healthy()
+                                        && !it.disturbed()
+                                        && !Collections.disjoint(it.before(), doomed))
+                        .map(Outcome::name)
+                        .toList();
     }
 
     boolean reaches(Goal goal, List<Remedy> remedies) {

@@ -27,6 +27,14 @@ record CpuMap(Path directory) {
         return List.copyOf(features);
     }
 
+    /// Returns all features that this libvirt has a name for.
+    List<String> knownFeatures() throws IOException {
+        Path file = directory.resolve("x86_features.xml");
+        return FileErrors.exists(file)
+                ? named(parse(Files.readString(file), file.toString()), "require")
+                : List.of();
+    }
+
     static List<String> disabled(Element cpu) {
         return named(cpu, "disable", "forbid");
     }

@@ -140,7 +140,7 @@ public final class GuestDrivers {
                 vm.definition()
                         .ifPresent(it -> {
                             definitions.put(vm.domain(), it);
-                            sizes.put(vm.resource(), it.memory());
+                            sizes.put(vm.resource(), it.ordinaryMemory());
                         });
             // Without a definition, the driver may be a guess.
             if (definitions.isEmpty()

@@ -141,6 +141,14 @@ record HostSystem(Programs programs, Path root) {
         return line.group(1);
     }
 
+    /// Returns the memory outside the reserved huge pages, in MiB.
+    long ordinaryMemory() throws IOException {
+        boolean hasHugePages = Files.readString(root.resolve("proc/meminfo")).contains("Hugetlb:");
+        return (Long.parseLong(procValue("meminfo", "MemTotal"))
+                        - (hasHugePages ? Long.parseLong(procValue("meminfo", "Hugetlb")) : 0))
+                / 1024;
+    }
+
     /// Returns how much of a host's memory is left for guests, in MiB. The host keeps 1 GiB for its programs and 1/64 for the guests'
     /// overhead, but at most a quarter.
     static long withoutReserve(long total) {

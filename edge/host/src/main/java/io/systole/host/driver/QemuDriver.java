@@ -74,10 +74,7 @@ final class QemuDriver extends LibvirtDriver {
                         describe("domcapabilities"));
         platform = Optional.of(present);
         return Optional.of(
-                new Offer(
-                        HostSystem.withoutReserve(
-                                Long.parseLong(host.procValue("meminfo", "MemTotal")) / 1024),
-                        present.ofHost()));
+                new Offer(HostSystem.withoutReserve(host.ordinaryMemory()), present.ofHost()));
     }
 
     @Override

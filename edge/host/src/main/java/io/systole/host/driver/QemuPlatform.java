@@ -32,7 +32,13 @@ record QemuPlatform(CpuMap map, Element capabilities, Element domainCapabilities
                         .distinct()
                         .sorted()
                         .toList();
-        return new HostPlatform(text(cpu, "vendor"), map.features(cpu), machines, usableModels());
+        List<String> features = map.features(cpu);
+        return new HostPlatform(
+                text(cpu, "vendor"),
+                features,
+                machines,
+                usableModels(),
+                map.knownFeatures().stream().filter(it -> !features.contains(it)).toList());
     }
 
     private List<String> usableModels() throws IOException {

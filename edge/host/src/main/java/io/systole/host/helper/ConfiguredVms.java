@@ -1,8 +1,6 @@
 package io.systole.host.helper;
 
 import io.systole.cib.document.Element;
-import io.systole.control.cluster.edit.DependencyGraph;
-import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.guest.migration.Hypervisor.Guest;
@@ -10,11 +8,11 @@ import io.systole.control.guest.migration.PrecheckPolicy;
 import io.systole.control.guest.vm.StorageResources;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.observe.Observation;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +26,7 @@ final class ConfiguredVms {
     final StorageResources storage;
     private final Map<String, Guest> vms = new LinkedHashMap<>();
     private final Element document;
-    private final DependencyGraph dependencies;
+    private final Observation observed;
 
     ConfiguredVms(Element document, NodeName host, Instant now) {
         var cluster = new Snapshot(document, now, _ -> Policy.PACEMAKER);
@@ -36,7 +34,7 @@ final class ConfiguredVms {
         this.host = host;
         this.hosts = cluster.hosts();
         this.storage = new StorageResources(cluster, host);
-        this.dependencies = new DependencyGraph(cluster.cib());
+        this.observed = cluster.observe();
         PrecheckPolicy.defined(cluster, host).forEach(it -> vms.put(it.resource(), it));
     }
 
@@ -85,7 +83,6 @@ final class ConfiguredVms {
 
     /// Returns whether the cluster starts this storage resource before the VM, on the same host.
     boolean needs(String vm, String resource) {
-        return !Collections.disjoint(
-                dependencies.localNeeds(vm), ResourceSettings.primitives(document, resource));
+        return !observed.lacksTie(vm, resource);
     }
 }

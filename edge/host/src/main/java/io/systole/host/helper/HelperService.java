@@ -3,9 +3,11 @@ package io.systole.host.helper;
 import static java.util.stream.Collectors.joining;
 
 import io.systole.cib.status.ClusterShutdown;
+import io.systole.cib.status.DrbdReport;
 import io.systole.control.guest.definition.DomainHosts;
 import io.systole.control.guest.migration.Hypervisor;
 import io.systole.control.guest.migration.PrecheckFormat;
+import io.systole.host.driver.DrbdReader;
 import io.systole.host.driver.GuestDrivers;
 import io.systole.host.driver.LibvirtGuests;
 import io.systole.host.driver.LocalDefinitions;
@@ -81,6 +83,7 @@ public final class HelperService implements RootHelper {
     private final CopyRequests copies;
     private final ServiceRequests services;
     private final NetworkRequests networks;
+    private final DrbdReader drbd;
 
     /// The classes of the [AboutFiles] requests that are in progress.
     private final Set<Class<?>> runningFileRequests = ConcurrentHashMap.newKeySet();
@@ -112,6 +115,7 @@ public final class HelperService implements RootHelper {
         this.hookDemand = new HookDemand(hook, definitions, root);
         this.inspector = new GuestInspector(drivers, definitions, new StateSaver(keeper, guests));
         this.networks = new NetworkRequests(programs, root, definitions);
+        this.drbd = new DrbdReader(programs, root);
         this.services = new ServiceRequests(programs, root, mounts);
         this.copies =
                 new CopyRequests(definitions, drivers, guests, hookDemand, hosts, root, mounts);
@@ -164,6 +168,7 @@ public final class HelperService implements RootHelper {
             case Check it -> check(it, cluster);
             case Guests it -> inspector.inspect(cluster.find(it.vms()));
             case HelperRequest.Networks it -> networks.probe(it, cluster);
+            case HelperRequest.Drbd it -> List.of(DrbdReport.format(drbd.read(it.isFresh())));
             case Copies it -> copies.compare(it, cluster);
             case Fetch it -> copies.fetch(it, cluster);
             case Images it -> copies.compareImages(it, cluster);

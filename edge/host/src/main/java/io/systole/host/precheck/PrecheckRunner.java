@@ -79,6 +79,9 @@ public final class PrecheckRunner {
         default void refresh() {}
 
         List<PrecheckResult> latest();
+
+        /// Takes the results for the VMs' files, before they are published.
+        default void checked(List<PrecheckResult> results, Set<String> running) {}
     }
 
     private final NodeName host;
@@ -286,6 +289,7 @@ public final class PrecheckRunner {
             results.put(host, checkFiles(snapshot));
             facts.checked(cluster.get(), vms, results);
         }
+        further.checked(results.getOrDefault(host, List.of()), subjects.running());
         return withUnmanagedDefinitions(results.getOrDefault(host, List.of()), snapshot);
     }
 

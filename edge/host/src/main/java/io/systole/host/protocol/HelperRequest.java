@@ -214,6 +214,16 @@ public sealed interface HelperRequest {
         }
     }
 
+    /// Reads the state of DRBD. The answer is one line with the `DrbdReport`s.
+    ///
+    /// @param isFresh whether DRBD's configuration must be read again
+    record Drbd(String token, boolean isFresh) implements WithToken {
+        @Override
+        public String format() {
+            return "drbd " + token + " " + isFresh;
+        }
+    }
+
     /// Powers this host off, if the CIB shows that `systole shutdown --poweroff` is in force.
     record PowerOff() implements HelperRequest {
         @Override
@@ -253,6 +263,7 @@ public sealed interface HelperRequest {
                                 words.remove(),
                                 Boolean.parseBoolean(words.remove()),
                                 List.copyOf(words));
+                case "drbd" -> new Drbd(words.remove(), Boolean.parseBoolean(words.remove()));
                 case "load" -> new Load(words.remove());
                 case "connect" -> new Connect(words.remove(), List.copyOf(words));
                 case "progress" -> new Progress(words.remove());

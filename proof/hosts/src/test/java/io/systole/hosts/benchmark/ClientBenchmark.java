@@ -100,7 +100,9 @@ class ClientBenchmark {
                 cluster.standby(source);
                 until("it is aborted", () -> source.attempt("virsh domjobabort db").succeeded());
                 source.attempt("virsh migrate-setspeed db 10000");
-                cluster.untilOn("db", target);
+                until(
+                        "it runs on the target",
+                        () -> target.attempt("virsh domstate db").output().equals("running"));
             }
             default -> cluster.standby(source);
         }

@@ -50,9 +50,10 @@ final class MachineCluster implements AutoCloseable {
         return new MachineCluster(test, names).start(MachineCluster::followManual);
     }
 
-    /// `kvm1` and `kvm2`, on which nothing is set up.
-    static MachineCluster twoBareHosts(Class<?> test) throws IOException {
-        return new MachineCluster(test, List.of("kvm1", "kvm2")).start(_ -> {});
+    /// `kvm1` and `kvm2` with fencing, but no server.
+    static MachineCluster withoutStorage(Class<?> test) throws IOException {
+        return new MachineCluster(test, List.of("kvm1", "kvm2"))
+                .start(MachineCluster::setUpPacemaker);
     }
 
     /// Only `kvm1`, with a folder of its own for the disks.
@@ -90,8 +91,15 @@ final class MachineCluster implements AutoCloseable {
     }
 
     private void followManual() {
-        hardware.startManagementControllers();
         var exporting = CompletableFuture.runAsync(this::export, Thread::startVirtualThread);
+        setUpPacemaker();
+        exporting.join();
+        hosts().getFirst().run(page.block("pcs resource create vmstore"));
+        extendTimeouts();
+    }
+
+    private void setUpPacemaker() {
+        hardware.startManagementControllers();
         Machine first = hosts().getFirst();
         if (hosts().size() == 1) startDebiansCluster(first);
         else createCluster(first);
@@ -106,9 +114,6 @@ final class MachineCluster implements AutoCloseable {
         first.run("crm_attribute --name load-threshold --update 10000%");
         first.run("crm_attribute --type op_defaults --name timeout --update 600s");
         first.run(page.block("pcs stonith create"));
-        exporting.join();
-        first.run(page.block("pcs resource create vmstore"));
-        extendTimeouts();
     }
 
     /// Gives each operation of the present resources ten minutes. A start of QEMU alone takes 20 s or more.

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/// A libvirt guest on a machine, with its disk on NFS. It counts on that disk, and is judged by what it prints and by its swtpm.
+/// A libvirt guest on a machine, with its disk on NFS or a device. It counts on that disk, and is judged by what it prints and by its swtpm.
 final class MachineGuest {
     private final MachineCluster cluster;
     private final String name;
@@ -25,15 +25,7 @@ final class MachineGuest {
 
     /// Makes a guest and its disk, as the manual says. `make-guest` says what its name means.
     static MachineGuest define(MachineCluster cluster, String name, Machine host) {
-        Host hardware = host.hardware();
-        hardware.receive(
-                Path.of(
-                        Objects.requireNonNull(Host.class.getResource("/disk/usr/local"))
-                                .getPath()),
-                "/usr/local");
-        hardware.run(
-                "cd /usr/local/sbin; cp tpm-identity /shared; mkdir -p /shared/disks; GUEST_OPTION=SLOW bash make-guest "
-                        + name);
+        makeImage(name, host);
         host.run(cluster.page().block("runuser").replace("db.qcow2", name + ".qcow2"));
         // AppArmor lets a guest have firmware from only a few folders of /usr.
         host.run(
@@ -46,6 +38,33 @@ final class MachineGuest {
                 virsh define /root/%1$s.xml
                 """
                         .formatted(name));
+        return new MachineGuest(cluster, name);
+    }
+
+    private static void makeImage(String name, Machine host) {
+        Host hardware = host.hardware();
+        hardware.receive(
+                Path.of(
+                        Objects.requireNonNull(Host.class.getResource("/disk/usr/local"))
+                                .getPath()),
+                "/usr/local");
+        hardware.run(
+                "cd /usr/local/sbin; cp tpm-identity /shared; mkdir -p /shared/disks; GUEST_OPTION=SLOW bash make-guest "
+                        + name);
+    }
+
+    /// Makes a guest on a block device, and starts it with libvirt alone.
+    static MachineGuest startOnDevice(
+            MachineCluster cluster, String name, Machine host, String device) {
+        makeImage(name, host);
+        host.run(
+"""
+dd if=/shared/disks/%1$s.img of=%2$s bs=64K oflag=direct
+sed "s|disk type='file'|disk type='block'|; s|file='/vms/%1$s.img'|dev='%2$s'|; s|type='raw'|& cache='none'|" /shared/%1$s.xml >/root/%1$s.xml
+virsh define /root/%1$s.xml
+virsh start %1$s
+"""
+                        .formatted(name, device));
         return new MachineGuest(cluster, name);
     }
 

@@ -93,6 +93,10 @@ record Event(Kind kind, List<String> arguments) {
         HANG_STORAGE,
         /// `RESOURCE HOST MILLISECONDS`: the copy of DRBD there is behind for so long.
         RESYNC,
+        /// `RESOURCE HOST MILLISECONDS`: the copy of DRBD there has no link for so long.
+        DISCONNECT,
+        /// The fixes of `doctor` are tried.
+        FOLLOW_ADVICE,
         /// `systole shutdown`
         SHUT_DOWN_CLUSTER,
         CANCEL_SHUTDOWN,

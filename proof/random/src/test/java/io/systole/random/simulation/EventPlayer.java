@@ -49,6 +49,7 @@ record EventPlayer(
                     EXPECT_SERVICE,
                     EXPECT_DRAINS,
                     COMPARE_VERDICTS,
+                    FOLLOW_ADVICE,
                     EXPECT_RETURN,
                     RECOVER,
                     TRY_LOSS,
@@ -197,6 +198,8 @@ record EventPlayer(
                                                     .map(SimulatedHost::name)
                                                     .toList(),
                                     event.duration(1));
+            case DISCONNECT ->
+                    cluster.storage().disconnect(event.text(0), event.host(1), event.duration(2));
             case RESYNC ->
                     cluster.storage().resync(event.text(0), event.host(1), event.duration(2));
             case SHUT_DOWN_CLUSTER -> shutDownCluster();

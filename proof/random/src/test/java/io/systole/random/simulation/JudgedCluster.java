@@ -2,6 +2,7 @@ package io.systole.random.simulation;
 
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
 import io.systole.control.cluster.edit.PublishedFacts;
 import io.systole.control.cluster.view.ClusterView;
@@ -81,7 +82,7 @@ final class JudgedCluster {
         this.configuration = configuration;
         this.pace = pace;
         this.faults = faults;
-        layout = Layout.of(configuration);
+        layout = Layout.of(TrueStorage.withAllConstraints(configuration));
         cluster =
                 new SimulatedCluster(
                         configuration,
@@ -184,6 +185,19 @@ final class JudgedCluster {
         while (cluster.nextEvent().isAfter(cluster.now()) && cluster.nextEvent().isBefore(end))
             advance(cluster.nextEvent());
         advance(end);
+    }
+
+    /// A drain stops at a service that it has broken, until an operator cleans that up.
+    private void passWithoutSuspicions(Duration time) {
+        if (cluster.isIdle() && cluster.migrations().isEmpty())
+            for (var it :
+                    new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY)
+                            .observe()
+                            .suspectedHosts()) {
+                cluster.services().repair(it.vm());
+                player.perform(Event.of(Event.Kind.CLEAN_UP, it.vm()));
+            }
+        pass(time);
     }
 
     /// @param next not after the next event
@@ -303,7 +317,7 @@ final class JudgedCluster {
             case FOLLOW_UP -> followUp();
             case EXPECT_CONTROL -> status.expectControl(event.text(0));
             case EXPECT_SERVICE -> status.expectService();
-            case EXPECT_DRAINS -> requests.expectEnd(this::pass);
+            case EXPECT_DRAINS -> requests.expectEnd(this::passWithoutSuspicions);
             case EXPECT_RETURN -> {
                 status.recover();
                 power.expectReturn();
@@ -313,6 +327,7 @@ final class JudgedCluster {
                 if (isSettled()) power.atRest();
             }
             case COMPARE_VERDICTS -> status.compareVerdicts();
+            case FOLLOW_ADVICE -> new StorageAdviceJudge(cluster, this::broken).followAdvice();
             case TRY_LOSS -> status.tryLoss(event.host(0));
             case TRY_SHUTDOWN -> {
                 player.drain(event.host(0));
@@ -345,7 +360,12 @@ final class JudgedCluster {
         sizes.checkStarts(decision.schedule());
         if (decision.schedule().graph().steps().isEmpty())
             return new Plan(decision.graph(), Optional.empty());
-        var found = Invariants.check(cib, now, decision.schedule());
+        Element complete = TrueStorage.withAllConstraints(cib.root());
+        var found =
+                Invariants.check(
+                        complete == cib.root() ? cib : CibReader.fromTree(complete, cib),
+                        now,
+                        decision.schedule());
         if (!found.breaches().isEmpty()) broken("the plan: " + found.breaches());
         log.add(() -> "planned: " + describe(decision, found));
         return new Plan(decision.graph(), Optional.of(found));
@@ -426,6 +446,8 @@ final class JudgedCluster {
     /// Judged by the input of the plan. A host that can't wait any longer may send a VM anywhere.
     private void checkTarget(String vm, NodeName source, NodeName target) {
         sizes.migrates(vm, source, target);
+        for (Layout.Disk it : layout.disks())
+            if (it.machine().equals(vm)) storage.migrates(it, source, target, plannedAt);
         boolean isUnfit = PublishedFacts.of(planned, target).contains(vm + " definition-missing ");
         boolean canWait = !health.unclean.contains(source) && !health.leaving.contains(source);
         if (isUnfit && canWait && !health.forced.contains(vm))

@@ -37,7 +37,7 @@ record Layout(
         boolean stopsOnDrain,
         boolean blocksOnFailure) {
 
-    /// A cloned resource that a VM uses on its host.
+    /// A cloned resource, or a part of its [TrueStorage], that a VM uses on its host.
     ///
     /// @param colocated the VM can't run on a host without it
     record Disk(String machine, String resource, boolean promoted, boolean colocated) {}
@@ -56,7 +56,7 @@ record Layout(
         List<String> machines = ids(singles, migrates);
         var disks = new ArrayList<Disk>();
         for (Element top : tops)
-            if (top.is("clone"))
+            if (top.is("clone") || TrueStorage.in(document).containsValue(top))
                 machines.forEach(machine -> disks.addAll(disks(document, top, machine)));
         return new Layout(
                 ids(tops, _ -> true),

@@ -26,6 +26,61 @@ final class MigratableCluster {
         for (int i = 0; i < patterns; i++) addPattern();
     }
 
+    /// Adds VMs that lack some constraints with their storage, as in published scripts. A path or a host's note shows the use.
+    MigratableCluster withUntiedStorage() {
+        int kind = random.nextInt(6);
+        boolean isPromotable = kind >= 4;
+        Element disk = disk(isPromotable ? "drbd" : "Filesystem");
+        boolean hasPath = !isPromotable && oneIn(2);
+        if (hasPath)
+            disk =
+                    disk.adding(
+                            Element.of("instance_attributes", "id", id("set"))
+                                    .adding(pair("directory", "/vms")));
+        Element parts =
+                kind == 1 || kind == 3 ? grouped(List.of(disk("LVM-activate"), disk)) : disk;
+        var meta =
+                Element.of("meta_attributes", "id", id("set"))
+                        .adding(pair("interleave", one("true", "false")));
+        if (oneIn(2)) meta = meta.adding(pair("clone-max", "2"));
+        if (isPromotable)
+            meta =
+                    meta.adding(pair("promotable", "true"))
+                            .adding(pair("promoted-max", one("1", "2", "2")));
+        String storage =
+                add(
+                        kind < 2
+                                ? parts
+                                : Element.of("clone", "id", "cl" + ++ids)
+                                        .adding(meta)
+                                        .adding(parts));
+        for (int left = oneIn(3) ? 2 : 1; left > 0; left--) {
+            Element machine =
+                    TrueStorage.withStorage(machine(), storage)
+                            .adding(
+                                    hasPath
+                                            ? Element.of("instance_attributes", "id", id("set"))
+                                                    .adding(pair("config", "/vms/" + ids))
+                                            : Element.of("meta_attributes", "id", id("set"))
+                                                    .adding(
+                                                            pair(
+                                                                    "systole-storage",
+                                                                    kind < 2
+                                                                            ? disk.id()
+                                                                            : storage)));
+            String vm =
+                    add(
+                            oneIn(5)
+                                    ? machine.adding(
+                                            Element.of("meta_attributes", "id", id("set"))
+                                                    .adding(pair("on-move", "keep")))
+                                    : machine);
+            if (oneIn(2)) order(storage, vm);
+            if (oneIn(3)) together(vm, storage);
+        }
+        return this;
+    }
+
     Element document() {
         var options = Element.of("cluster_property_set", "id", "options");
         options = options.adding(pair("stonith-enabled", fencing ? "true" : "false"));

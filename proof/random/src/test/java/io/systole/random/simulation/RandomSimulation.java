@@ -72,6 +72,9 @@ final class RandomSimulation {
     /// Present if the hosts report their facts.
     private final Optional<Random> defects;
 
+    /// Present if constraints with storage are missing.
+    private final Optional<Random> advice;
+
     /// Present if the VMs have checks.
     private final Optional<Random> services;
 
@@ -98,7 +101,13 @@ final class RandomSimulation {
         samples = new Random(seed);
         joins = new Random(~seed);
         verdicts = new Random(seed + 5);
-        judged = new JudgedCluster(new MigratableCluster(random).document(), seed, this::fault);
+        var generated = new MigratableCluster(random);
+        advice = Optional.of(new Random(seed + 6)).filter(_ -> seed % 23 < 10);
+        judged =
+                new JudgedCluster(
+                        (advice.isPresent() ? generated.withUntiedStorage() : generated).document(),
+                        seed,
+                        this::fault);
         cluster = judged.cluster();
         layout = judged.layout();
         defects = Optional.of(new Random(seed + 1)).filter(_ -> seed % 3 == 0);
@@ -147,6 +156,8 @@ final class RandomSimulation {
                 case AT_REST -> {
                     if (samples.nextInt(SAMPLE) == 0) judged.judgeAtRest();
                     if (verdicts.nextInt(VERDICTS) == 0) judged.apply(Kind.COMPARE_VERDICTS);
+                    if (advice.filter(it -> it.nextInt(30) == 0).isPresent())
+                        judged.apply(Kind.FOLLOW_ADVICE);
                     defects.ifPresent(this::changeDefinition);
                     services.ifPresent(it ->
                             judged.apply(
@@ -251,7 +262,11 @@ final class RandomSimulation {
                                             || choices.nextInt(3) == 0)
                             .toList();
             if (copies.size() < 2 || secondaries.isEmpty()) return;
-            judged.apply(Kind.RESYNC, disk, one(secondaries), length.toMillis());
+            judged.apply(
+                    choices.nextBoolean() ? Kind.RESYNC : Kind.DISCONNECT,
+                    disk,
+                    one(secondaries),
+                    length.toMillis());
             judged.apply(Kind.DRAIN, one(copies));
             passWithEvent(length, choices);
         } else powerFailure(choices);
@@ -389,7 +404,10 @@ final class RandomSimulation {
                 Kind.SET_PARAMETER,
                 machine,
                 isOtherGuest ? "config" : "migration_speed",
-                ++changes);
+                (isOtherGuest && TrueStorage.in(cluster.document()).containsKey(machine)
+                                ? "/vms/other"
+                                : "")
+                        + ++changes);
         if (!isOtherGuest) return;
         isReplacingGuest = true;
         pass(Duration.ofMinutes(10));

@@ -2,6 +2,7 @@ package io.systole.random.simulation;
 
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.NodeName;
+import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.SimulatedCluster;
@@ -51,6 +52,7 @@ final class StorageJudge {
     private Instant began = Instant.EPOCH;
     private Instant ends = Instant.EPOCH;
     private boolean isWaitPromised;
+    private Instant staleSince = Instant.EPOCH;
 
     private record Resync(String resource, NodeName target, Instant ends) {}
 
@@ -78,6 +80,8 @@ final class StorageJudge {
                                     event.text(0),
                                     event.host(1),
                                     cluster.now().plus(event.duration(2))));
+        if (event.kind() == Event.Kind.DISCONNECT || event.kind() == Event.Kind.RESYNC)
+            staleSince = cluster.now();
         if (event.kind() == Event.Kind.HANG_STORAGE)
             begin(
                     event.text(0),
@@ -90,6 +94,7 @@ final class StorageJudge {
         frozen.forEach(it -> health.alarms.merge(it, 1, Integer::sum));
         isWaitPromised =
                 isEverywhere
+                        && !cluster.resources().single().contains(storage)
                         && length.compareTo(STORAGE_WAIT) < 0
                         && isCalm(storage)
                         && !cluster.running().hosts(storage).isEmpty()
@@ -146,6 +151,21 @@ final class StorageJudge {
                                 && cluster.now().isBefore(it.ends()))
                 .ifPresent(it -> checkStop(it, host));
         return delay.isPositive() && !isWaitPromised;
+    }
+
+    /// No VM migrates to a copy that was disconnected or behind when the plan was made.
+    void migrates(Layout.Disk disk, NodeName source, NodeName target, Instant plannedAt) {
+        if (!plannedAt.isAfter(staleSince)
+                || cluster.running().role(disk.resource(), source) != Role.PROMOTED) return;
+        if (cluster.storage().isCut(disk.resource(), source, target)
+                || resync.filter(it ->
+                                it.resource.equals(disk.resource())
+                                        && it.target.equals(target)
+                                        && cluster.now().isBefore(it.ends))
+                        .isPresent())
+            broken.accept(
+                    "%s migrates to old data of %s on %s"
+                            .formatted(disk.machine(), disk.resource(), target));
     }
 
     private void checkStop(Resync running, NodeName host) {

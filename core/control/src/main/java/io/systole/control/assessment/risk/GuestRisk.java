@@ -110,7 +110,9 @@ sealed interface GuestRisk extends Risk {
         static Stream<Risk> find(AssessedCluster cluster, Finding.Severity severity) {
             var found =
                     VmFindings.of(cluster.snapshot()).stream()
-                            .filter(it -> severityOf(it.kind()) == severity);
+                            .filter(it ->
+                                    severityOf(it.kind()) == severity
+                                            && it.kind() != VmFinding.Kind.STORAGE_NOT_ORDERED);
             return Risk.alike(found, VmFinding::commonPart)
                     .map(it ->
                             new Found(

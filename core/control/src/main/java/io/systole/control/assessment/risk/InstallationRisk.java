@@ -1,5 +1,6 @@
 package io.systole.control.assessment.risk;
 
+import io.systole.cib.config.VersionDependence;
 import io.systole.control.assessment.status.NextStep;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.report.HostReport;
@@ -96,6 +97,57 @@ sealed interface InstallationRisk extends Risk {
                     "the service systoled does not start with this host",
                     "Without it there is no history here, and maintenance runs may not continue.",
                     NextStep.Known.ENABLE_DAEMON.with());
+        }
+    }
+
+    /// Resources with the same [VersionDependence].
+    record VersionDependent(VersionDependence example, List<String> subjects)
+            implements InstallationRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            boolean isUpgraded = cluster.snapshot().cib().pacemaker().infersUniqueClones();
+            return Risk.alike(
+                            VersionDependence.in(cluster.document()).stream()
+                                    .filter(it ->
+                                            !isUpgraded
+                                                    || it.kind()
+                                                            != VersionDependence.Kind.UNIQUE_CLONE),
+                            VersionDependence::describe)
+                    .map(all ->
+                            new VersionDependent(
+                                    all.getFirst(),
+                                    all.stream().map(VersionDependence::resource).toList()));
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            List<String> watched =
+                    subjects.stream()
+                            .flatMap(it -> cluster.meta(it, "container").stream())
+                            .distinct()
+                            .toList();
+            String advice =
+                    switch (example.kind()) {
+                        case DROPPED_CLASS ->
+                                example.value().equals("nagios")
+                                        ? "%s no longer watched. `systole check` replaces such a resource."
+                                                .formatted(
+                                                        watched.isEmpty()
+                                                                ? "the service is"
+                                                                : Description.subject(
+                                                                        watched, "is", "are"))
+                                        : "it is stopped. Use the class systemd.";
+                        case DROPPED_ENGINE -> "it is stopped. Use podman.";
+                        case RESTART_TYPE ->
+                                "an optional ordering restarts nothing. Make the ordering mandatory.";
+                        case UNIQUE_CLONE ->
+                                "a host may run several instances. Set globally-unique to what you mean.";
+                    };
+            return new Description(
+                    example.describe() + ", which concerns " + NameList.and(subjects),
+                    (cluster.snapshot().cib().pacemaker().runsLegacyResources()
+                                    ? "Once the last host is upgraded, "
+                                    : "So ")
+                            + advice);
         }
     }
 

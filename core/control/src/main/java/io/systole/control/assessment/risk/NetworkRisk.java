@@ -11,6 +11,7 @@ import io.systole.model.Policy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A host on which VMs run, but are not reached by their clients.
@@ -50,8 +51,14 @@ sealed interface NetworkRisk extends Risk {
                         reports.add(new Report(host, it, there.contains(it.resource())));
             }
             reports.sort(Comparator.comparing(it -> !it.runsThere));
-            var occupied = reports.stream().filter(Report::runsThere).map(Report::host).collect(Collectors.toSet());
-return Risk.alike(reports.stream(), it -> it.fact.defect() + it.fact.subject() + occupied.contains(it.host))
+            var occupied =
+                    reports.stream()
+                            .filter(Report::runsThere)
+                            .map(Report::host)
+                            .collect(Collectors.toSet());
+            return Risk.alike(
+                            reports.stream(),
+                            it -> it.fact.defect() + it.fact.subject() + occupied.contains(it.host))
                     .map(all ->
                             new Lacking(
                                     all.stream().map(Report::host).distinct().toList(),

@@ -13,6 +13,7 @@ sealed interface Risk
                 CapacityRisk,
                 ClusterRisk,
                 ConstraintRisk,
+                DeadlineRisk,
                 DelayedRecovery,
                 FenceRace,
                 FencingRisk,

@@ -1,7 +1,9 @@
 package io.systole.control.assessment.risk;
 
 import io.systole.control.assessment.status.PlacedResource;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.DependencyGraph;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.model.NameList;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -68,6 +70,64 @@ sealed interface StorageRisk extends Risk {
         }
     }
 
+    record BrokenReplication(Replication copies) implements StorageRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            return cluster.observed().replications().stream()
+                    .filter(Replication::isBroken)
+                    .map(BrokenReplication::new);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            boolean isFenced =
+                    !copies.reports().isEmpty()
+                            ? copies.unfenced().isEmpty()
+                            : CibValues.entries(cluster.document(), "constraints")
+                                    .anyMatch(it ->
+                                            it.id().startsWith(Replication.FENCE_CONSTRAINT)
+                                                    && ResourceSettings.primitives(
+                                                                    cluster.document(),
+                                                                    it.attribute("rsc", ""))
+                                                            .contains(copies.resource()));
+            boolean mayBeOld =
+                    !isFenced
+                            && copies.copies().values().stream().anyMatch(Replication.Copy::isOld);
+            String loss =
+                    ". If %s is lost, %s %s"
+                            .formatted(
+                                    NameList.or(copies.current()),
+                                    copies.vms().isEmpty()
+                                            ? "what uses it"
+                                            : NameList.and(copies.vms()),
+                                    mayBeOld ? "would start on old data" : "can't start");
+            return new Description(
+                    copies.describe()
+                            + (copies.hosts(Replication.Copy.CURRENT).size() > 1 ? "" : loss),
+                    copies.advice()
+                            + (mayBeOld
+                                    ? " DRBD's fencing would prevent a start on old data: set it up."
+                                    : ""));
+        }
+    }
+
+    record UnfencedReplication(List<String> subjects) implements StorageRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            return Risk.ifAny(
+                    cluster.observed().replications().stream()
+                            .filter(it -> !it.unfenced().isEmpty())
+                            .map(Replication::resource)
+                            .toList(),
+                    UnfencedReplication::new);
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(
+                    "DRBD's fencing is not set up for " + NameList.and(subjects),
+                    "If the replication link fails, a VM may start on old data, or both copies may change. Set `fencing resource-and-stonith` and a handler `fence-peer` on each host, as in \"Two hosts with DRBD\" in the manual, and run `drbdadm adjust all`.");
+        }
+    }
+
     record UnusedMount(List<String> subjects) implements StorageRisk {
         static Stream<Risk> find(AssessedCluster cluster) {
             var graph = new DependencyGraph(cluster.snapshot().cib());
@@ -77,7 +137,10 @@ sealed interface StorageRisk extends Risk {
                             .filter(it -> graph.isCloned(it) && isNetworkMount(it, cluster))
                             .filter(it ->
                                     cluster.observed().fencesAfterFailedStop(it)
-                                            && !graph.isNeeded(it))
+                                            && !graph.isNeeded(it)
+                                            && UntiedDisk.uses(cluster).stream()
+                                                    .noneMatch(use ->
+                                                            graph.overlap(it, use.storage())))
                             .toList(),
                     UnusedMount::new);
         }

@@ -1,5 +1,6 @@
 package io.systole.control.assessment.risk;
 
+import io.systole.cib.status.DrbdReport;
 import io.systole.control.assessment.status.PlacedResource;
 import io.systole.control.assessment.status.ServiceStatus;
 import io.systole.control.cluster.quorum.Votes;
@@ -16,6 +17,7 @@ import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.storage.Replication;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -57,12 +59,28 @@ final class Unknowns {
         ifAny.accept(
                 unwatchableGuests(observed),
                 "whether the disks of %s are those of the definition, because Systole does not watch that hypervisor");
-        for (Replication it : observed.replications())
+        for (Replication it : observed.replications()) {
             ifAny.accept(
-                    it.unknown(),
+                    it.hosts(Replication.Copy.UNKNOWN),
                     "whether the data of "
                             + it.resource()
-                            + " on %s is current, because remove_master_score_if_peer_primary hides that");
+                            + " on %s is current, because systoled does not report DRBD's state, and the promotion score does not tell");
+            if (it.hasTwoPrimaries() && it.reports().isEmpty() && it.current().size() > 1)
+                ifAny.accept(
+                        it.current(),
+                        "whether the primaries of "
+                                + it.resource()
+                                + " on %s are connected, because systoled does not report DRBD's state");
+            ifAny.accept(
+                    it.reports().entrySet().stream()
+                            .filter(report ->
+                                    report.getValue().fencing() == DrbdReport.Fencing.UNKNOWN)
+                            .map(Map.Entry::getKey)
+                            .toList(),
+                    "whether "
+                            + it.resource()
+                            + " has fencing on %s, because `drbdadm dump-xml` does not show it");
+        }
         ifAny.accept(
                 ServiceStatus.of(snapshot, cluster.resources()).stream()
                         .filter(it ->

@@ -1,159 +1,157 @@
 package io.systole.control.assessment.risk;
 
-import io.systole.cib.Cib;
-import io.systole.cib.config.ResourceTree;
 import io.systole.cib.document.Element;
-import io.systole.control.assessment.status.NextStep;
 import io.systole.control.cluster.edit.CibValues;
-import io.systole.control.cluster.edit.DependencyGraph;
-import io.systole.control.cluster.edit.DependencyGraph.Effect;
+import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.guest.facts.StorageNotes;
 import io.systole.model.NameList;
+import io.systole.model.Policy;
+import io.systole.scheduler.storage.StorageUse;
+import io.systole.scheduler.storage.StorageUse.Lack;
 import io.systole.simulator.remedy.Remedy;
 import io.systole.simulator.remedy.RemedyFactory;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Resources whose constraints don't protect their replicated disk. It takes two: an ordering after the promotion, and a
-/// colocation with the promoted instance.
-record UntiedDisk(Lack lack, List<Tie> ties) implements Risk {
-    enum Lack {
-        PROMOTION,
-        ORDERING,
-        COLOCATION
-    }
-
-    /// A constraint between a resource and the promotable clone that has its disk.
-    record Tie(String id, String user, String disk) {}
+/// Resources whose constraints don't keep them with their storage. It takes two: an ordering and a colocation.
+///
+/// @param uses all have the same lacks
+record UntiedDisk(List<StorageUse> uses) implements Risk {
+    private static final int MAX_EXAMPLES = 4;
 
     static Stream<Risk> find(AssessedCluster cluster) {
-        var promotable = new HashSet<>(cluster.observed().configured().promotable());
-        Cib cib = cluster.snapshot().cib();
-        return promotable.isEmpty()
-                ? Stream.empty()
-                : new Search(cib.resources(), new DependencyGraph(cib), promotable).run();
+        return Risk.alike(
+                        uses(cluster).stream().filter(it -> !it.lacks().isEmpty()),
+                        it ->
+                                List.of(
+                                        it.lacks(),
+                                        it.isPromoted() && it.lacks().size() == 1,
+                                        it.isContradicted()))
+                .map(UntiedDisk::new);
+    }
+
+    /// Includes what the hosts have found in the definitions, but have not noted, as under the policy `pacemaker`.
+    static List<StorageUse> uses(AssessedCluster cluster) {
+        Element noted =
+                StorageNotes.withFindings(
+                        cluster.document(), cluster.snapshot().reports().prechecks().findings());
+        return (noted == cluster.document()
+                        ? cluster.observed()
+                        : cluster.snapshot().with(noted).observe())
+                .storageUses();
     }
 
     @Override
     public List<String> subjects() {
-        return ties.stream().map(Tie::user).distinct().toList();
+        return uses.stream().map(StorageUse::user).distinct().toList();
     }
 
     @Override
     public Description describe(AssessedCluster cluster) {
-        String users = NameList.and(subjects());
-        String disks = NameList.and(ties.stream().map(Tie::disk).distinct().toList());
-        NextStep fix =
+        StorageUse first = uses.getFirst();
+        String evidence =
+                "Here "
+                        + uses.stream()
+                                .limit(MAX_EXAMPLES)
+                                .map(StorageUse::describe)
+                                .collect(Collectors.joining("; "))
+                        + ". ";
+        String end =
+                (uses.stream().anyMatch(StorageUse::isPresumed)
+                        ? " If that storage is not used, set the meta-attribute %s=none."
+                                .formatted(StorageUse.SETTING)
+                        : "");
+        if (first.isContradicted())
+            return new Description(
+                    what(),
+                    evidence
+                            + "A constraint or group starts the storage later, or keeps it elsewhere. Correct that."
+                            + end);
+        return new Description(
+                what(),
+                evidence
+                        + harm()
+                        + (cluster.snapshot().policy() == Policy.CONTINUITY
+                                ? " The policy continuity makes up for that where it can, but Pacemaker's own scheduler does not."
+                                : "")
+                        + end,
                 cluster.checked(
-                        all -> ties.stream().flatMap(it -> fix(it, all, cluster.document())));
-        return switch (lack) {
-            case PROMOTION ->
-                    new Description(
-                            "%s may start before the promotion of %s".formatted(users, disks),
-                            "The ordering waits only for the start of the disk, and needs first-action=promote.",
-                            fix);
-            case ORDERING ->
-                    new Description(
-                            "nothing orders %s after the promotion of %s".formatted(users, disks),
-                            "A colocation alone lets the disk be used too early, and be demoted while it is in use.",
-                            fix);
-            case COLOCATION ->
-                    new Description(
-                            "nothing keeps %s on the host where %s is promoted"
-                                    .formatted(users, disks),
-                            "An ordering alone allows a start on a host that can't write to the disk.",
-                            fix);
-        };
+                        all -> uses.stream().flatMap(it -> fix(it, all, cluster.document()))));
     }
 
-    private Stream<Remedy> fix(Tie tie, RemedyFactory remedies, Element document) {
-        if (lack == Lack.COLOCATION) return remedies.colocateWithPromoted(tie.user(), tie.disk());
-        return lack == Lack.PROMOTION && ties.stream().allMatch(it -> isPlain(it, document))
-                ? remedies.afterPromotion(tie.id())
-                : remedies.orderAfterPromotion(tie.user(), tie.disk());
+    private String what() {
+        StorageUse first = uses.getFirst();
+        boolean isMixed =
+                subjects().size() > 1
+                        && uses.stream().anyMatch(it -> !it.storage().equals(first.storage()));
+        if (isMixed)
+            return new UntiedDisk(
+                                    uses.stream()
+                                            .filter(it -> it.storage().equals(first.storage()))
+                                            .toList())
+                            .what()
+                    + "; likewise "
+                    + NameList.and(
+                            uses.stream()
+                                    .filter(it -> !it.storage().equals(first.storage()))
+                                    .map(it -> it.user() + " with " + it.storage())
+                                    .toList(),
+                            MAX_EXAMPLES);
+        List<String> storage = uses.stream().map(StorageUse::storage).distinct().toList();
+        String template =
+                first.lacks().size() > 1
+                        ? "nothing ties %1$s to the storage %2$s"
+                        : switch (first.lacks().iterator().next()) {
+                            case PROMOTION -> "%1$s may start before the promotion of %2$s";
+                            case ORDERING ->
+                                    first.isPromoted()
+                                            ? "nothing orders %1$s after the promotion of %2$s"
+                                            : "no mandatory ordering stops %1$s before %2$s";
+                            case COLOCATION ->
+                                    "nothing keeps %1$s on the host where %3$s "
+                                            + (first.isPromoted() ? "promoted" : "active");
+                        };
+        return template.formatted(
+                NameList.and(subjects()),
+                NameList.and(storage),
+                Description.subject(storage, "is", "are"));
     }
 
-    /// Whether the ordering names the two resources directly, and in this order.
-    private static boolean isPlain(Tie tie, Element document) {
+    private String harm() {
+        Set<Lack> lacks = uses.getFirst().lacks();
+        return lacks.size() > 1
+                ? "Without an ordering and a colocation, the storage may be stopped while it is in use, or be missing at a start."
+                : switch (lacks.iterator().next()) {
+                    case PROMOTION ->
+                            "The ordering waits only for the start of the disk, and needs first-action=promote.";
+                    case ORDERING ->
+                            "A colocation alone lets the disk be used too early, and be taken away while it is in use.";
+                    case COLOCATION ->
+                            "An ordering alone allows a start on a host that can't write to the disk. It takes a colocation, too.";
+                };
+    }
+
+    private Stream<Remedy> fix(StorageUse use, RemedyFactory remedies, Element document) {
+        if (use.lacks().equals(Set.of(Lack.PROMOTION))
+                && uses.stream().allMatch(it -> plainOrdering(it, document).isPresent()))
+            return remedies.afterPromotion(plainOrdering(use, document).orElseThrow());
+        return use.lacks().stream()
+                .flatMap(
+                        it -> it == Lack.COLOCATION ? remedies.colocate(use) : remedies.order(use));
+    }
+
+    /// Returns the id of an ordering that names the two resources, or the user's group, directly.
+    private static Optional<String> plainOrdering(StorageUse use, Element document) {
         return CibValues.entries(document, "constraints")
-                .anyMatch(it ->
-                        it.id().equals(tie.id()) && it.attribute("first", "").equals(tie.disk()));
-    }
-
-    private record Search(ResourceTree resources, DependencyGraph graph, Set<String> promotable) {
-        Stream<Risk> run() {
-            List<Tie> afterStart = orderings("start");
-            List<Tie> afterPromotion = orderings("promote");
-            List<Tie> colocated =
-                    graph.dependencies().colocations().stream()
-                            .filter(it -> it.points().isInfinity() && isDisk(it.with()))
-                            .map(it -> new Tie(it.id(), it.resource(), it.with()))
-                            .toList();
-            List<Tie> apart =
-                    notAfter(afterPromotion, colocated).stream()
-                            .filter(it -> !graph.isCloned(it.user()) && !sharesHost(it))
-                            .toList();
-            List<Tie> unordered = notAfter(notAfter(colocated, afterPromotion), afterStart);
-            return Stream.of(
-                            new UntiedDisk(Lack.PROMOTION, notAfter(afterStart, afterPromotion)),
-                            new UntiedDisk(Lack.ORDERING, unordered),
-                            new UntiedDisk(Lack.COLOCATION, apart))
-                    .flatMap(it -> Risk.when(!it.ties().isEmpty(), it));
-        }
-
-        private List<Tie> orderings(String firstAction) {
-            return graph.dependencies().starts().stream()
-                    .filter(it ->
-                            it.firstAction().equals(firstAction)
-                                    && it.thenAction().equals("start")
-                                    && isDisk(it.first()))
-                    .map(it -> new Tie(it.id(), it.then(), it.first()))
-                    .toList();
-        }
-
-        /// Returns the ties of disk users that have none of the `others` to the same disk, and start after nothing that has.
-        private List<Tie> notAfter(List<Tie> ties, List<Tie> others) {
-            var usersByDisk = new HashMap<String, Set<String>>();
-            for (Tie other : others)
-                for (var disk : resources.primitives(other.disk()))
-                    usersByDisk.computeIfAbsent(disk.id(), _ -> new HashSet<>()).add(other.user());
-            return ties.stream()
-                    .filter(tie -> usesDisks(tie.user()))
-                    .filter(tie ->
-                            resources.primitives(tie.disk()).stream()
-                                    .map(it -> usersByDisk.getOrDefault(it.id(), Set.of()))
-                                    .noneMatch(users -> follows(tie.user(), users)))
-                    .toList();
-        }
-
-        private boolean follows(String user, Set<String> others) {
-            return others.contains(user)
-                    || others.stream()
-                            .anyMatch(it ->
-                                    graph.overlap(user, it)
-                                            || graph.path(user, it, Effect.STARTS_AFTER)
-                                                    .isPresent());
-        }
-
-        private boolean sharesHost(Tie it) {
-            return graph.path(it.user(), it.disk(), Effect.RUNS_WITH).isPresent()
-                    || graph.path(it.disk(), it.user(), Effect.RUNS_WITH).isPresent();
-        }
-
-        private boolean isDisk(String resource) {
-            return resources.primitives(resource).stream()
-                    .anyMatch(it -> it.agent().isStorage() && promotable.contains(it.id()));
-        }
-
-        /// Whether the resource is a VM, or what lies between a disk and a VM, such as a file system.
-        private boolean usesDisks(String resource) {
-            return resources.primitives(resource).stream()
-                    .filter(it -> !promotable.contains(it.id()))
-                    .anyMatch(it ->
-                            it.agent().isStorage()
-                                    || it.agent().isVm(/* allowsMigration= */ false));
-        }
+                .filter(it ->
+                        it.attribute("first", "").equals(use.storage())
+                                && ResourceSettings.primitives(document, it.attribute("then", ""))
+                                        .containsAll(
+                                                ResourceSettings.primitives(document, use.user())))
+                .map(Element::id)
+                .findFirst();
     }
 }

@@ -9,7 +9,6 @@ import io.systole.control.cluster.workflow.MaintenanceRun.State;
 import io.systole.control.cluster.workflow.RunOptions;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
-import io.systole.scheduler.storage.Replication;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,11 +52,15 @@ public final class MaintenanceAdvice {
         return workAdvice(cluster, readyForWork.get(), options, skipAdvice);
     }
 
-    /// Returns a message if the next drain would take the last current copy of some storage away.
+    /// Returns a message if the next drain would take the last current copy of some storage away, or a refill waits for a copy.
     public static Optional<String> awaitedStorage(Snapshot cluster) {
         return MaintenanceRun.next(cluster.document())
                 .flatMap(host -> cluster.lastCopiesOn(List.of(host)).stream().findFirst())
-                .map(Replication::describeWait);
+                .map(it -> it.describeWait("drain"))
+                .or(() ->
+                        MaintenanceRun.current(cluster.document())
+                                .flatMap(cluster::awaitedCopyOn)
+                                .map(it -> it.describeWait("refill")));
     }
 
     private static Optional<String> awaitedCommand(Element document, RunOptions options) {

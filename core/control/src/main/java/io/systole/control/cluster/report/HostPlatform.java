@@ -15,14 +15,24 @@ import java.util.stream.Stream;
 ///
 /// @param machines QEMU's machine types
 /// @param models   libvirt's processor models that the host can run, those with the most features first
+/// @param absent   the other features that its libvirt has a name for
 public record HostPlatform(
-        String vendor, List<String> features, List<String> machines, List<String> models) {
+        String vendor,
+        List<String> features,
+        List<String> machines,
+        List<String> models,
+        List<String> absent) {
     public static final String ATTRIBUTE = "#systole-platform";
 
     public static final HostPlatform UNKNOWN =
             new HostPlatform("", List.of(), List.of(), List.of());
 
     private static final Pattern NAME = Pattern.compile("[\\w.+-]+");
+
+    public HostPlatform(
+            String vendor, List<String> features, List<String> machines, List<String> models) {
+        this(vendor, features, machines, models, List.of());
+    }
 
     /// Returns the reports of the hosts that are online.
     public static Map<NodeName, HostPlatform> all(Element document) {
@@ -39,7 +49,8 @@ public record HostPlatform(
                 String.join("", part(value, "vendor")),
                 part(value, "features"),
                 part(value, "machines"),
-                part(value, "models"));
+                part(value, "models"),
+                part(value, "absent"));
     }
 
     private static List<String> part(String value, String name) {
@@ -52,12 +63,22 @@ public record HostPlatform(
 
     public String format() {
         return "vendor %s|features %s|machines %s|models %s"
-                .formatted(
-                        vendor,
-                        String.join(",", features),
-                        String.join(",", machines),
-                        String.join(",", models))
-                .strip();
+                        .formatted(
+                                vendor,
+                                String.join(",", features),
+                                String.join(",", machines),
+                                String.join(",", models))
+                        .strip()
+                + (absent.isEmpty() ? "" : "|absent " + String.join(",", absent));
+    }
+
+    /// Whether the host is known not to have the feature. An older libvirt does not list what it has no name for, such as any `vmx-*` in 9.0.
+    public boolean lacks(String feature) {
+        if (!knowsProcessor() || features.contains(feature)) return false;
+        return absent.isEmpty()
+                ? !feature.startsWith("vmx-")
+                        || features.stream().anyMatch(it -> it.startsWith("vmx-"))
+                : absent.contains(feature);
     }
 
     public boolean knowsProcessor() {

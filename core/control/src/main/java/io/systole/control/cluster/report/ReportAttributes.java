@@ -17,7 +17,12 @@ public record ReportAttributes(Map<String, Map<String, String>> values, Optional
     /// The types of report that each snapshot contains. Implementations of `Cluster` and the API pass them on without
     /// knowing their formats, and every user of the API can read them.
     public static final List<ReportType<?>> TYPES =
-            List.of(LoadReport.TYPE, HostSignals.DAEMON, HostSignals.SCHEDULER, ServiceReport.TYPE);
+            List.of(
+                    LoadReport.TYPE,
+                    JobLimit.TYPE,
+                    HostSignals.DAEMON,
+                    HostSignals.SCHEDULER,
+                    ServiceReport.TYPE);
 
     /// For a saved CIB, or a simulated cluster without daemons.
     public static final ReportAttributes NONE = new ReportAttributes(Map.of(), Optional.empty());

@@ -4,12 +4,15 @@ import io.systole.cib.Cib;
 import io.systole.cib.config.Sbd;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.ClusterShutdown;
+import io.systole.cib.status.DrbdReport;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.BusyFacts;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
+import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.edit.TemporaryRule;
 import io.systole.control.cluster.quorum.QuorumLoss;
 import io.systole.control.cluster.quorum.Votes;
 import io.systole.control.cluster.report.ArrivalWatch;
@@ -273,10 +276,14 @@ public final class Snapshot {
     public Snapshot afterResyncs() {
         Snapshot after = this;
         for (Replication it : observe().replications())
-            for (NodeName host : it.behind())
-                after =
-                        after.withTransient(
-                                host, "master-" + it.resource(), Integer.toString(it.bestScore()));
+            if (it.isBehind() || it.isBroken())
+                for (NodeName host : it.copies().keySet())
+                    after =
+                            after.withTransient(
+                                            host,
+                                            "master-" + it.resource(),
+                                            Integer.toString(it.bestScore()))
+                                    .withTransient(host, DrbdReport.ATTRIBUTE, "");
         return after;
     }
 
@@ -289,6 +296,22 @@ public final class Snapshot {
         return observe().replications().stream()
                 .filter(it -> it.dependsOn(leaving) && !Collections.disjoint(it.current(), hosts))
                 .toList();
+    }
+
+    /// Returns the storage whose copy on this host keeps a VM from moving there as requested.
+    public Optional<Replication> awaitedCopyOn(NodeName host) {
+        List<String> moving =
+                TemporaryRule.resources(document).stream()
+                        .filter(it -> TemporaryRule.target(document, it).equals(Optional.of(host)))
+                        .flatMap(it -> ResourceSettings.primitives(document, it).stream())
+                        .toList();
+        return moving.isEmpty()
+                ? Optional.empty()
+                : observe().replications().stream()
+                        .filter(it ->
+                                !it.on(host).isFitForMigration()
+                                        && !Collections.disjoint(it.vms(), moving))
+                        .findFirst();
     }
 
     /// Returns the resync for which a drain of these hosts has to wait.

@@ -28,6 +28,11 @@ import java.util.stream.Stream;
 /// The steps of `systole shutdown`: writes its [ClusterShutdown], says when the hosts may power off, and ends it when the
 /// resources are back.
 public final class ShutdownSteps {
+    private static final String LOAD_THRESHOLD = "load-threshold";
+
+    /// With this value Pacemaker does not throttle a busy host. Only a shutdown sets it.
+    private static final String UNTHROTTLED = "99999%";
+
     private ShutdownSteps() {}
 
     /// Returns the cluster with the request, and with the marks that put it in force. A maintenance run pauses.
@@ -45,10 +50,28 @@ public final class ShutdownSteps {
                         stopLimit,
                         homes(cluster),
                         new ClusterShutdown.Phase.InForce());
-        Snapshot changed = cluster.with(noted(MaintenanceRun.paused(cluster.document()), shutdown));
+        Element document = noted(MaintenanceRun.paused(cluster.document()), shutdown);
+        Snapshot changed =
+                cluster.with(
+                        CibValues.option(document, LOAD_THRESHOLD).isPresent()
+                                ? document
+                                : CibValues.withOption(document, LOAD_THRESHOLD, UNTHROTTLED));
         for (NodeName host : markedHosts(cluster.document()))
             changed = changed.withTransient(host, shutdown.mark(), "1");
         return changed;
+    }
+
+    /// Whether an administrator's own threshold, below ten times the processors, stays in force.
+    public static boolean mayBeThrottled(Element document) {
+        return CibValues.option(document, LOAD_THRESHOLD)
+                .filter(it -> !it.matches("\\d{4,}%?"))
+                .isPresent();
+    }
+
+    private static Element withThrottling(Element document) {
+        return CibValues.option(document, LOAD_THRESHOLD).equals(Optional.of(UNTHROTTLED))
+                ? CibValues.withoutOption(document, LOAD_THRESHOLD)
+                : document;
     }
 
     /// Returns the hosts that get the mark of a shutdown that begins now.
@@ -88,7 +111,7 @@ public final class ShutdownSteps {
     }
 
     public static Element noted(Element document, ClusterShutdown shutdown) {
-        Element changed = document;
+        Element changed = shutdown.isInForce() ? document : withThrottling(document);
         for (NodeName host : CibValues.hosts(document).keySet())
             changed =
                     shutdown.ran().containsKey(host)
@@ -140,6 +163,8 @@ public final class ShutdownSteps {
     /// Returns the CIB without the notes of the hosts whose resources run again. One that has started elsewhere, because its host
     /// was not ready, moves back if it can do that live.
     static Optional<Element> due(ClusterView view) {
+        Element throttled = withThrottling(view.document());
+        if (throttled != view.document()) return Optional.of(throttled);
         ClusterShutdown shutdown =
                 view.snapshot().shutdown().filter(_ -> view.isSettled()).orElse(null);
         if (shutdown == null) return Optional.empty();

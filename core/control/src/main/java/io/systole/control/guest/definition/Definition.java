@@ -214,4 +214,9 @@ public record Definition(
     public String toString() {
         return name;
     }
+
+    /// Returns how much it needs of a host's memory outside the reserved huge pages, in MiB.
+    public long ordinaryMemory() {
+        return unchecked.contains(DomainUses.HUGE_PAGES) ? 0 : memory;
+    }
 }

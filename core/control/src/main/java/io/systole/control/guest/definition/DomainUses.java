@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 
 /// Finds the files, devices and bridges of the host that a libvirt domain uses, and the obstacles to its live migration.
 final class DomainUses {
+    static final String HUGE_PAGES = "its huge pages";
+
     private final Set<HostUse> uses = new LinkedHashSet<>();
     private final Set<MigrationObstacle> obstacles = new LinkedHashSet<>();
 
@@ -26,6 +28,7 @@ final class DomainUses {
         // Not every hypervisor keeps TPM state and UEFI variables in files.
         if (!DomainXml.mayHaveState(domain)) uses.removeIf(HostUse::isState);
         processor(domain);
+        if (domain.grandchild("memoryBacking", "hugepages").isPresent()) unchecked.add(HUGE_PAGES);
         if (domain.child("launchSecurity").isPresent())
             obstacle(Kind.SETTING, "encrypted memory (<launchSecurity>)");
         domain.children().stream()

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /// Compares the guests of one host with the [HostPlatform]s of the others, and notes the [IncompatibleHosts] in the CIB. Among equal
 /// hosts nothing is written.
@@ -24,6 +25,20 @@ import java.util.TreeSet;
 /// it has never had. Without that note, it is taken to need all features of its present host.
 public final class CompatibilityNotes {
     private static final int MAX_NAMED = 12;
+
+    /// QEMU lists these for AMD's processors only up to 10.0, but still gives them to the machine types of that time.
+    private static final List<String> EMULATED_ON_AMD =
+            List.of(
+                    "arch-capabilities",
+                    "rdctl-no",
+                    "mds-no",
+                    "gds-no",
+                    "rfds-no",
+                    "pschange-mc-no",
+                    "skip-l1dfl-vmentry");
+
+    private static final Pattern MACHINES_AFTER_10_0 =
+            Pattern.compile("pc-\\w+-(10\\.[1-9]|1[1-9]\\.|[2-9]\\d\\.).*");
 
     private final NodeName host;
     private final HostPlatform own;
@@ -173,7 +188,7 @@ public final class CompatibilityNotes {
             return Optional.of(new HostFact.Unfit(vm, HostFact.Defect.CPU_VENDOR, model.vendor()));
         List<String> missing =
                 model.features().stream()
-                        .filter(it -> there.knowsProcessor() && !there.features().contains(it))
+                        .filter(it -> there.lacks(it) && !isEmulated(it, machine, there))
                         .toList();
         if (!missing.isEmpty())
             return Optional.of(
@@ -187,6 +202,13 @@ public final class CompatibilityNotes {
         return lacksMachine
                 ? Optional.of(new HostFact.Unfit(vm, HostFact.Defect.MACHINE_TYPE, machine))
                 : Optional.empty();
+    }
+
+    private static boolean isEmulated(String feature, String machine, HostPlatform there) {
+        return there.vendor().equals("AMD")
+                && EMULATED_ON_AMD.contains(feature)
+                && !machine.isEmpty()
+                && !MACHINES_AFTER_10_0.matcher(machine).matches();
     }
 
     private static String names(List<String> features) {

@@ -76,8 +76,22 @@ public final class AbortPolicy {
                 || Drain.cancelled(document, source).contains(primitive);
     }
 
+    /// Returns why the VM should no longer go to its target.
+    static Optional<AbortReason> againstTarget(RunningMigration migration, Snapshot cluster) {
+        return cluster.observe().replications().stream()
+                .filter(it ->
+                        it.vms().contains(migration.resource())
+                                && it.on(migration.target()).isOld())
+                .findFirst()
+                .<AbortReason>map(AbortReason.StaleCopy::new)
+                .or(() ->
+                        isTargetSuspected(migration, cluster)
+                                ? Optional.of(new AbortReason.TargetSuspected())
+                                : Optional.empty());
+    }
+
     /// Returns whether the service might fail on the target. A VM that is cut off already has nothing to lose.
-    static boolean isTargetSuspected(RunningMigration migration, Snapshot cluster) {
+    private static boolean isTargetSuspected(RunningMigration migration, Snapshot cluster) {
         String vm = migration.resource();
         Predicate<NodeName> lacksNetwork =
                 host -> PublishedFacts.networkDefects(cluster.document(), host).containsKey(vm);

@@ -1,6 +1,7 @@
 package io.systole.control.guest.migration;
 
 import io.systole.cib.status.MigrationReport;
+import io.systole.scheduler.storage.Replication;
 import io.systole.scheduler.transfer.UrgentWork;
 import java.time.Duration;
 import java.util.Locale;
@@ -12,6 +13,9 @@ public sealed interface AbortReason {
 
     /// Since it has begun, the target has lost the VM's network, or has broken another service.
     record TargetSuspected() implements AbortReason {}
+
+    /// Since it has begun, the target's copy of the VM's storage has lost its connection.
+    record StaleCopy(Replication replication) implements AbortReason {}
 
     /// Urgent work, such as a fencing, can't begin while the migration runs.
     record Delays(UrgentWork work) implements AbortReason {}
@@ -31,7 +35,7 @@ public sealed interface AbortReason {
     /// @param key the transition key of the `migrate_to`
     default MigrationReport report(String key) {
         return switch (this) {
-            case TargetSuspected _ ->
+            case TargetSuspected _, StaleCopy _ ->
                     new MigrationReport.Aborted(key, "it was aborted, because " + describe());
             case Cancelled _ -> new MigrationReport.Aborted(key, describe());
             case Delays(var work) ->
@@ -44,6 +48,7 @@ public sealed interface AbortReason {
     default String describe() {
         return switch (this) {
             case TargetSuspected() -> "its service might not answer on the target";
+            case StaleCopy(var replication) -> replication.describe();
             case Cancelled() -> "it was cancelled";
             case Delays(var work) -> work.describe() + " waits for it";
             // The suggested value is a fifth above the measured pause, in whole seconds.

@@ -69,7 +69,7 @@ final class OutgoingMigration {
     /// Whether an operator has cancelled the migration since it began.
     private boolean isCancelled;
 
-    private boolean isTargetSuspected;
+    private Optional<AbortReason> againstTarget = Optional.empty();
 
     /// The work for which earlier attempts have been aborted.
     private List<UrgentWork> earlierAborts = List.of();
@@ -181,7 +181,7 @@ final class OutgoingMigration {
         mayAbort = mayEndAtTimeout && obstacle.isEmpty();
         timeout = now.observe().timeout(migration);
         isCancelled = !wasCancelled && AbortPolicy.isCancelled(migration, now);
-        isTargetSuspected = AbortPolicy.isTargetSuspected(migration, now);
+        againstTarget = AbortPolicy.againstTarget(migration, now);
     }
 
     /// Returns whether the source has a section for histories. It has none in the middle of a rewrite, and after a restart of
@@ -200,7 +200,11 @@ final class OutgoingMigration {
         if (aborted.isEmpty()) {
             job.flatMap(it -> convergence.update(it, now)).ifPresent(this::raiseAllowedPause);
             if (mayAbort) reasonToAbort(job, now).ifPresent(this::abort);
-            else if (mayEndAtTimeout) outOfTime(job, now).ifPresent(this::abort);
+            else if (mayEndAtTimeout)
+                againstTarget
+                        .filter(AbortReason.StaleCopy.class::isInstance)
+                        .or(() -> outOfTime(job, now))
+                        .ifPresent(this::abort);
         }
         return job.map(Hypervisor.Copying::progress);
     }
@@ -209,7 +213,7 @@ final class OutgoingMigration {
     /// the approaching timeout. Blocked work may have to wait for the [#GRACE]; a cancellation does not.
     private Optional<AbortReason> reasonToAbort(Optional<Hypervisor.Copying> job, Instant now) {
         if (isCancelled) return Optional.of(new AbortReason.Cancelled());
-        if (isTargetSuspected) return Optional.of(new AbortReason.TargetSuspected());
+        if (againstTarget.isPresent()) return againstTarget;
         return AbortPolicy.reason(blocked, earlierAborts, now)
                 .filter(_ -> !beginOrContinueGrace(job, now))
                 .or(() -> job.filter(it -> convergence.isHopeless(it, now)).map(this::tooBusy))

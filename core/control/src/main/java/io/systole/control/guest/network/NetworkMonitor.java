@@ -8,6 +8,7 @@ import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.report.MissedPrecheck;
+import io.systole.control.cluster.report.SchedulerNotice;
 import io.systole.control.cluster.report.TaskStatus;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.view.UnfinishedMigrations;
@@ -50,7 +51,9 @@ public final class NetworkMonitor {
 
     /// @param leaving the VMs whose note names this host
     private record Settings(
-            Element configuration, boolean isStockDeciding, boolean hasVms,
+            Element configuration,
+            boolean isStockDeciding,
+            boolean hasVms,
             boolean acts,
             boolean sendsFrames,
             List<String> leaving) {}
@@ -137,8 +140,10 @@ public final class NetworkMonitor {
     private void readSettings(Snapshot cluster) {
         Element document = cluster.document();
         Element configuration = document.child("configuration").orElse(document);
-        boolean isStockDeciding = SchedulerNotice.in(document).stream().anyMatch(SchedulerNotice::isStockDeciding);
-if (configuration == settings.configuration && isStockDeciding == settings.isStockDeciding) return;
+        boolean isStockDeciding =
+                SchedulerNotice.in(document).stream().anyMatch(SchedulerNotice::isStockDeciding);
+        if (configuration == settings.configuration && isStockDeciding == settings.isStockDeciding)
+            return;
         boolean acts = cluster.policy() == Policy.CONTINUITY;
         boolean sendsFrames =
                 acts
@@ -147,7 +152,9 @@ if (configuration == settings.configuration && isStockDeciding == settings.isSto
                                 .orElse(true);
         if (sendsFrames != settings.sendsFrames) judges.clear();
         settings =
-                new Settings(configuration, isStockDeciding,
+                new Settings(
+                        configuration,
+                        isStockDeciding,
                         !PrecheckPolicy.vms(cluster.cib()).isEmpty(),
                         acts,
                         sendsFrames,

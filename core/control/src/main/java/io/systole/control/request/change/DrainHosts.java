@@ -81,7 +81,7 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         return view.snapshot()
                 .resyncBefore(hosts)
                 .filter(_ -> !isPartly)
-                .<Progress>map(it -> new Progress.UnderWay(it.describeWait()))
+                .<Progress>map(it -> new Progress.UnderWay(it.describeWait("drain")))
                 .orElseGet(() -> Request.super.ready(view));
     }
 

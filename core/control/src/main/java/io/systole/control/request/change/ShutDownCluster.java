@@ -95,6 +95,13 @@ public record ShutDownCluster(boolean powersOff, Optional<Duration> within) impl
                                                             + text(it))
                                             .orElse("")));
         }
+        if (!duration.hostsWithUnknownLimit().isEmpty())
+            notes.add(
+                    "It may take longer: systoled on %s has not reported how many stops can run at a time."
+                            .formatted(NameList.and(duration.hostsWithUnknownLimit())));
+        if (ShutdownSteps.mayBeThrottled(plan.changed()))
+            notes.add(
+                    "It may take longer: on a busy host, the cluster option load-threshold lets fewer stops run at a time.");
         limit.filter(it -> !duration.cutShortBy(it).isEmpty())
                 .ifPresent(it ->
                         notes.add(

@@ -1,11 +1,14 @@
 package io.systole.control.request.change;
 
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.cluster.report.HostReport;
+import io.systole.control.cluster.report.JobLimit;
 import io.systole.control.cluster.report.LoadReport;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.ShutdownSteps;
 import io.systole.model.InstanceName;
 import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.transition.Step;
 import io.systole.transition.Timetable;
@@ -45,19 +48,19 @@ final class ShutdownDuration {
                         .schedule()
                         .graph();
         this.vms = new HashSet<>(cluster.observe().configured().vms());
-        // Pacemaker's default is two operations for each core.
+        int option =
+                LenientParser.atLeast(cluster.observe().option("node-action-limit").orElse(""), 0);
+        if (option > 0) cluster.hosts().forEach(it -> jobLimits.put(it.value(), option));
+        // A former release reports only its load.
         for (HostReport<LoadReport> report : cluster.hostReports(LoadReport.TYPE))
             report.latest()
                     .ifPresent(it ->
                             jobLimits.put(
                                     it.host().value(),
-                                    Math.max(1, (int) (2 * it.capacity().cores()))));
-        cluster.observe()
-                .option("node-action-limit")
-                .map(it -> LenientParser.atLeast(it, 0))
-                .filter(it -> it > 0)
-                .ifPresent(
-                        limit -> cluster.hosts().forEach(it -> jobLimits.put(it.value(), limit)));
+                                    new JobLimit((int) it.capacity().cores(), /* override= */ 0)
+                                            .jobs(option)));
+        for (HostReport<JobLimit> report : cluster.hostReports(JobLimit.TYPE))
+            report.latest().ifPresent(it -> jobLimits.put(report.host().value(), it.jobs(option)));
     }
 
     Duration with(Optional<Duration> stopLimit) {
@@ -76,6 +79,13 @@ final class ShutdownDuration {
             else tooLong = middle;
         }
         return Optional.of(Duration.ofSeconds(fits));
+    }
+
+    /// Returns the hosts that may run fewer stops at a time than is assumed.
+    List<NodeName> hostsWithUnknownLimit() {
+        return ShutdownSteps.markedHosts(cluster.document()).stream()
+                .filter(it -> !jobLimits.containsKey(it.value()))
+                .toList();
     }
 
     /// Returns the VMs whose timeout is longer than the limit.
@@ -114,7 +124,7 @@ final class ShutdownDuration {
     private Duration duration(Step step, Duration stopLimit) {
         if (!counts(step)) return Duration.ZERO;
         var timeout = Duration.ofMillis(LenientParser.atLeast(step.meta("timeout").orElse(""), 0));
-        return vms.contains(resource(step))
+        return vms.contains(resource(step)) && !ClusterShutdown.savesGuest(step.attributes())
                 ? Collections.min(List.of(timeout, stopLimit))
                 : timeout;
     }

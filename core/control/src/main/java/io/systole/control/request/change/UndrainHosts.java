@@ -112,7 +112,13 @@ public record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Req
                         .allMatch(host ->
                                 view.host(host) instanceof HostState.Active
                                         && view.isSettled(host));
-        if (!isOver) return new Progress.UnderWay("");
+        if (!isOver)
+            return new Progress.UnderWay(
+                    hosts.stream()
+                            .flatMap(it -> view.snapshot().awaitedCopyOn(it).stream())
+                            .findFirst()
+                            .map(it -> it.describeWait("refill"))
+                            .orElse(""));
         return new Progress.Done(
                 hosts.stream()
                         .map(host -> readyMessage(view.document(), host))

@@ -1,6 +1,7 @@
 package io.systole.control.request.service;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.report.ArrivalWatch;
 import io.systole.control.cluster.workflow.ForcedMigrations;
@@ -8,20 +9,21 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /// The source's part in the watch of a migrating service: it knows that the service was up, and is the first to look from outside.
 /// Not thread-safe.
 final class Departure {
     /// Leaves time to write a note while commands still wait for the watch.
-private static final Duration OVERDUE = ArrivalWatch.LIMIT.minusSeconds(5);
+    private static final Duration OVERDUE = ArrivalWatch.LIMIT.minusSeconds(5);
 
-private final NodeName self;
+    private final NodeName self;
     private final String vm;
     private final boolean isForced;
     private boolean isReached;
     private Optional<Instant> leftAt = Optional.empty();
-private Optional<FailedCheck> missingVerdict = Optional.empty();
+    private Optional<FailedCheck> missingVerdict = Optional.empty();
 
     /// @param wasWitnessed whether another host has reached the service here
     Departure(NodeName self, String vm, boolean wasWitnessed, Element document) {
@@ -55,8 +57,19 @@ private Optional<FailedCheck> missingVerdict = Optional.empty();
                                                 > 0)
                                 .isPresent();
         if (isOver) return Optional.empty();
-boolean isOverdue = !passesOutside && leftAt.filter(it -> it.plus(OVERDUE).isBefore(now)).isPresent();
-missingVerdict = target.filter(_ -> isOverdue).map(it -> new FailedCheck(vm, it, now.truncatedTo(ChronoUnit.SECONDS), FailedCheck.Occasion.MIGRATION, /* hasRun= */ false, "%s does not reach it, and systoled on %s has given no verdict".formatted(self, it)));
+        boolean isOverdue =
+                !passesOutside && leftAt.filter(it -> it.plus(OVERDUE).isBefore(now)).isPresent();
+        missingVerdict =
+                target.filter(_ -> isOverdue)
+                        .map(it ->
+                                new FailedCheck(
+                                        vm,
+                                        it,
+                                        now.truncatedTo(ChronoUnit.SECONDS),
+                                        FailedCheck.Occasion.MIGRATION,
+                                        /* hasRun= */ false,
+                                        "%s does not reach it, and systoled on %s has given no verdict"
+                                                .formatted(self, it)));
         return Optional.of(
                 ArrivalWatch.of(
                         now,
@@ -70,6 +83,8 @@ missingVerdict = target.filter(_ -> isOverdue).map(it -> new FailedCheck(vm, it,
                         isForced));
     }
 
-/// Returns the note for a watch that is about to end without a result.
-Optional<FailedCheck> missingVerdict() { return missingVerdict; }
+    /// Returns the note for a watch that is about to end without a result.
+    Optional<FailedCheck> missingVerdict() {
+        return missingVerdict;
+    }
 }

@@ -168,6 +168,7 @@ public final class ServiceSupervisor {
         watches.forEach((vm, watch) -> {
             if (hasGap) watch.interrupt(now);
             watch.advance(check(vm), current, now);
+            watch.missingVerdict().ifPresent(it -> notes.put(vm, Optional.of(it)));
             if (watch.hosted().isEmpty()
                     || watch.observation().isEmpty()
                     || current.host(vm).isEmpty()) return;

@@ -1,5 +1,6 @@
 package io.systole.control.request.service;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.HostFact;
 import io.systole.control.cluster.report.ArrivalWatch;
 import io.systole.control.cluster.report.MigrationProblem;
@@ -76,7 +77,9 @@ final class ServiceWatch {
         return announcement;
     }
 
-Optional<FailedCheck> missingVerdict() { return departure.flatMap(Departure::missingVerdict); }
+    Optional<FailedCheck> missingVerdict() {
+        return departure.flatMap(Departure::missingVerdict);
+    }
 
     /// Whether the VM has passed the watch of the host from which it has come.
     boolean hasArrivedWell(Instant now) {

@@ -15,21 +15,27 @@ import io.systole.control.request.change.UndrainHosts;
 import io.systole.control.text.format.Display;
 import io.systole.control.text.format.ImpactText;
 import io.systole.control.text.format.WrappedText;
+import io.systole.model.Interval;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
+import io.systole.model.Task;
 import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.transfer.TransferMode;
 import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Advisor;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A [ChangePlan] in words: what moves, what is interrupted, and the warnings that go with it.
 public record ChangePlanText(ChangePlan plan) {
+    private static final Duration LONG_STOP = Duration.ofMinutes(5);
+
     /// Returns the warnings and remarks that accompany the plan, as sentences.
     public List<String> notes(Request request) {
         var notes = new ArrayList<String>();
@@ -43,6 +49,11 @@ public record ChangePlanText(ChangePlan plan) {
                     .anyMatch(move -> move.resource().equals(it.resource())))
                 notes.add("%s is unhealthy already: %s.".formatted(it.resource(), it.because()));
         sharedHosts().forEach(notes::add);
+        plan.schedule()
+                .explanation()
+                .oldData()
+                .forEach(it -> notes.add("Warning: " + it.describe() + "."));
+        longStops().forEach(notes::add);
         postCopyWarnings().forEach(notes::add);
         awaitedJobs().forEach(notes::add);
         capacityWarnings().forEach(notes::add);
@@ -69,6 +80,22 @@ public record ChangePlanText(ChangePlan plan) {
                                 .anyMatch(defect ->
                                         defect.resource().equals(it.resource())
                                                 && defect.host().equals(it.host())));
+    }
+
+    /// The controller begins no new plan while a stop runs.
+    private Stream<String> longStops() {
+        return plan.impact().outages().stream()
+                .map(it ->
+                        Map.entry(
+                                it.resource(),
+                                plan.before().observe().timeout(it.resource(), Task.STOP)))
+                .distinct()
+                .filter(it -> it.getValue().compareTo(LONG_STOP) > 0)
+                .map(it ->
+                        "The stop of %s may take up to %s, and the cluster recovers nothing else meanwhile."
+                                .formatted(
+                                        it.getKey(),
+                                        new Interval(it.getValue().toMillis()).readable()));
     }
 
     private Stream<String> sharedHosts() {

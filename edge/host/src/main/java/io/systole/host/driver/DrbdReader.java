@@ -1,0 +1,153 @@
+package io.systole.host.driver;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.DrbdReport;
+import io.systole.cib.status.DrbdReport.Disk;
+import io.systole.cib.status.DrbdReport.Fencing;
+import io.systole.cib.status.DrbdReport.Link;
+import io.systole.host.files.FileErrors;
+import io.systole.pacemaker.tools.Programs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Reads the state of DRBD 8.4 or 9 with its tools. Thread-safe.
+public final class DrbdReader {
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    /// One line of `drbdsetup events2`, such as `exists device name:r0 minor:0 disk:UpToDate`.
+    private record Entry(List<String> words) {
+        boolean is(String kind) {
+            return words.get(1).equals(kind);
+        }
+
+        String value(String name) {
+            return words.stream()
+                    .filter(it -> it.startsWith(name + ":"))
+                    .map(it -> it.substring(name.length() + 1))
+                    .findFirst()
+                    .orElse("");
+        }
+    }
+
+    private final HostSystem host;
+    private final Map<String, Fencing> fencing = new HashMap<>();
+
+    public DrbdReader(Programs programs, Path root) {
+        host = new HostSystem(programs, root);
+    }
+
+    /// @param isFresh whether the configuration must be read again
+    public synchronized List<DrbdReport> read(boolean isFresh) throws IOException {
+        // The tools would try to load the module.
+        if (!FileErrors.exists(host.root().resolve("proc/drbd"))) return List.of();
+        Map<String, List<Entry>> resources =
+                host.run(
+                                "drbdsetup events2",
+                                LIMIT,
+                                List.of("drbdsetup", "events2", "--now", "all"))
+                        .lines()
+                        .map(it -> new Entry(List.of(it.strip().split(" +"))))
+                        .filter(it -> it.words.size() > 2 && it.value("name").matches("[\\w.+-]+"))
+                        .collect(
+                                Collectors.groupingBy(
+                                        it -> it.value("name"), TreeMap::new, Collectors.toList()));
+        if (isFresh || !fencing.keySet().containsAll(resources.keySet()))
+            readFencing(resources.keySet());
+        return resources.entrySet().stream().map(it -> report(it.getKey(), it.getValue())).toList();
+    }
+
+    private DrbdReport report(String name, List<Entry> entries) {
+        List<Entry> devices = entries.stream().filter(it -> it.is("device")).toList();
+        List<Entry> connections = entries.stream().filter(it -> it.is("connection")).toList();
+        List<Entry> lost =
+                connections.stream()
+                        .filter(it -> !it.value("connection").equals("Connected"))
+                        .toList();
+        Link link =
+                lost.size() < connections.size()
+                        ? Link.CONNECTED
+                        : lost.stream().allMatch(it -> it.value("connection").equals("StandAlone"))
+                                ? Link.STANDALONE
+                                : Link.CONNECTING;
+        // When two copies meet again, the older one counts as up to date until they have compared
+        // their data.
+        boolean isTarget =
+                entries.stream()
+                        .anyMatch(it ->
+                                it.value("replication")
+                                        .matches(
+                                                "WFBitMapT|WFSyncUUID|StartingSyncT|SyncTarget|PausedSyncT|Behind"));
+        Disk disk =
+                isTarget
+                        ? Disk.BEHIND
+                        : devices.stream()
+                                .map(DrbdReader::disk)
+                                .max(Comparator.naturalOrder())
+                                .orElse(Disk.BEHIND);
+        return new DrbdReport(
+                name,
+                disk,
+                link,
+                fencing.getOrDefault(name, Fencing.UNKNOWN),
+                devices.stream().map(it -> it.value("minor")).toList(),
+                link == Link.CONNECTED
+                        ? lost.stream().map(it -> it.value("conn-name")).toList()
+                        : List.of());
+    }
+
+    private static Disk disk(Entry device) {
+        return switch (device.value("disk")) {
+            case "UpToDate" -> Disk.CURRENT;
+            case "Diskless" -> device.value("client").equals("yes") ? Disk.CLIENT : Disk.FAILED;
+            case "Failed", "Detaching" -> Disk.FAILED;
+            default -> Disk.BEHIND;
+        };
+    }
+
+    private void readFencing(Set<String> resources) {
+        fencing.clear();
+        resources.forEach(it -> fencing.put(it, Fencing.UNKNOWN));
+        try {
+            // The tool does not escape the commands of handlers.
+            Element configuration =
+                    CpuMap.parse(
+                            host.run(
+                                            "drbdadm dump-xml",
+                                            LIMIT,
+                                            List.of("drbdadm", "dump-xml", "all"))
+                                    .replaceAll(
+                                            "(?m)value=\"(?![\\w-]*\"/>$).*\"/>$",
+                                            "value=\"text\"/>"),
+                            "DRBD's configuration");
+            for (Element it : configuration.children("resource").toList())
+                fencing.put(
+                        it.attribute("name", ""),
+                        fencing(Stream.concat(configuration.children("common"), Stream.of(it))));
+        } catch (IOException unreadable) {
+            // `status` says that it is unknown.
+        }
+    }
+
+    private static Fencing fencing(Stream<Element> sections) {
+        var options = new HashMap<String, String>();
+        sections.flatMap(Element::selfAndDescendants)
+                .filter(it -> it.is("option"))
+                .forEach(it -> options.put(it.attribute("name", ""), it.attribute("value", "")));
+        if (!options.getOrDefault("quorum", "off").equals("off")) return Fencing.QUORUM;
+        if (!options.containsKey("fence-peer")) return Fencing.NONE;
+        return switch (options.getOrDefault("fencing", "")) {
+            case "resource-and-stonith" -> Fencing.STONITH;
+            case "resource-only" -> Fencing.RESOURCE;
+            default -> Fencing.NONE;
+        };
+    }
+}
