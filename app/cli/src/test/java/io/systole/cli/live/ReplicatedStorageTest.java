@@ -8,6 +8,7 @@ import io.systole.cib.document.Element;
 import io.systole.cli.command.Failure;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,5 +93,39 @@ class ReplicatedStorageTest extends TextbookCommands {
                 1,
                 "can't find or run");
         assertTrue(CibValues.hasSameConfiguration(before, cluster.document()));
+    }
+
+    @Test
+    void twoPrimariesWithoutALinkRefuseEachMove() throws IOException {
+        startReported("gfs2-without-constraints");
+        change(it ->
+                ResourceSettings.with(
+                        ResourceSettings.with(it, "erp", "allow-migrate", "true"),
+                        "erp",
+                        "resource-stickiness",
+                        "100"));
+        assertEquals(Optional.of(N1), host("erp"));
+        cluster.storage().disconnect("r0", N2, Duration.ofMinutes(10));
+        pass(5);
+        expect("status", 0, "n1 has the only current data of r0, because n2 is not connected");
+        expect("drain n1 --force --yes", 12, "n2 is not connected");
+        expect("migrate guests n2 --force", 12, "n2 is not connected");
+        pass(600);
+        expect("drain n1", 0, "erp has arrived on n2");
+
+        assertNothingStopped();
+    }
+
+    @Test
+    void aMigrationIsAbortedWhenItsTargetLosesTheLink() throws IOException {
+        startReported("gfs2-without-constraints");
+        change(it -> ResourceSettings.with(it, "erp", "allow-migrate", "true"));
+        expect("drain n1 --no-wait", 0);
+        pass(3);
+        assertTrue(cluster.migrations().containsKey("erp"));
+        cluster.storage().disconnect("r0", N2, Duration.ofHours(1));
+        pass(600);
+        assertEquals(Optional.of(N1), host("erp"));
+        assertNothingStopped();
     }
 }

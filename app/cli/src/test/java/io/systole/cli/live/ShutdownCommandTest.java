@@ -5,9 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cli.command.Failure;
+import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.report.JobLimit;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.cluster.workflow.ShutdownSteps;
 import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.model.Task;
 import io.systole.simulated.SimulatedHost;
+import io.systole.transition.Step;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,5 +71,58 @@ class ShutdownCommandTest extends TextbookCommands {
         expect("shutdown --yes --within 10s", 12, "Allow at least that: systole shutdown --within");
         expect("shutdown", 11, "--yes");
         assertEquals(before, cluster.document());
+    }
+
+    @Test
+    void busyHostsAreNotThrottledUntilTheShutdownEnds() {
+        expect("shutdown --yes", 0);
+        assertEquals(Optional.of("99999%"), CibValues.option(cluster.document(), "load-threshold"));
+        expect("shutdown --cancel", 0);
+        assertEquals(Optional.empty(), CibValues.option(cluster.document(), "load-threshold"));
+        change(it -> CibValues.withOption(it, "load-threshold", "60%"));
+        expect("shutdown --yes", 0, "load-threshold lets fewer stops run at a time");
+        assertEquals(Optional.of("60%"), CibValues.option(cluster.document(), "load-threshold"));
+    }
+
+    @Test
+    void aDeadlineCutsTheAgentsOwnWaitButNoSave() {
+        List<String> vms = cluster.resources().vms();
+        change(it ->
+                ResourceSettings.withParameter(
+                        ResourceSettings.withParameter(it, vms.get(0), "shutdown_timeout", "300"),
+                        vms.get(1),
+                        "snapshot",
+                        "/saved"));
+        pass(300);
+        var now = new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY);
+        var stops = new HashMap<String, Step>();
+        for (Step it :
+                ShutdownSteps.begun(
+                                now, /* powersOff= */ false, Optional.of(Duration.ofSeconds(30)))
+                        .schedule()
+                        .graph()
+                        .steps())
+            if (it.operation().equals(Task.STOP))
+                it.resource().ifPresent(name -> stops.put(name.id(), it));
+        assertEquals(Optional.of("30000"), stops.get(vms.get(0)).meta("timeout"));
+        assertEquals("20", stops.get(vms.get(0)).attributes().get("shutdown_timeout"));
+        assertEquals(
+                Optional.of(Long.toString(now.observe().timeout(vms.get(1), Task.STOP).toMillis())),
+                stops.get(vms.get(1)).meta("timeout"));
+    }
+
+    @Test
+    void stopsAreCountedByTheProcessorsOfDomain0() {
+        String statistics = "cpu  1 2\ncpu0 1 2\nintr 5\n";
+        assertEquals(2, JobLimit.of(statistics, "# PCMK_node_action_limit=9").jobs(0));
+        assertEquals(5, JobLimit.of(statistics, "").jobs(5));
+        assertEquals(3, JobLimit.of(statistics, "PCMK_node_action_limit=\"3\"").jobs(5));
+    }
+
+    @Test
+    void thePlanOfADrainNamesALongStop() throws IOException {
+        startReported("slow-shutdown");
+        type("drain %s --plan".formatted(host("win").orElseThrow()));
+        assertReported("The stop of win may take up to 45m");
     }
 }

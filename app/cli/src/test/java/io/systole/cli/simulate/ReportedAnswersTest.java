@@ -623,4 +623,76 @@ class ReportedAnswersTest {
         assertReported(
                 "audit drbd-still-syncing", "n2 can NOT be emptied", "the only current data of r0");
     }
+
+    @Test
+    void aVmThatIsOnlyOrderedAfterItsMountGetsAColocation() {
+        assertReported(
+                "audit ordered-not-colocated",
+                "Danger: Nothing keeps erp and mail on the host where erp-fs and mail-fs are active",
+                "<rsc_colocation id=\"erp-with-erp-fs\"",
+                "!on-move=keep");
+        assertReported(
+                "simulate ordered-not-colocated --standby n1 --policy pacemaker --why erp",
+                "by stop and start",
+                "!optional",
+                "!constraint delete");
+        assertReported(
+                "simulate ordered-not-colocated --standby n1",
+                "0 resources move live",
+                "!on-move=keep");
+    }
+
+    @Test
+    void pathsAndTypesShowTheConstraintsThatAreMissing() {
+        assertReported(
+                "audit gfs2-without-constraints",
+                "erp has config=/kvm/erp.xml",
+                "erp-after-fs-clone",
+                "erp-with-fs-clone",
+                "fs-clone-after-dlm-clone",
+                "fs-clone-with-promoted-r0-clone");
+        assertReported(
+                "simulate gfs2-without-constraints --standby n1 --policy pacemaker --why erp",
+                "by stop and start",
+                "!erp allow-migrate=true");
+    }
+
+    @Test
+    void aStartOnADisconnectedCopyIsAnnounced() {
+        assertReported(
+                "audit drbd-disconnected",
+                "n2 is not connected. If n1 is lost, erp would start on old data",
+                "fencing",
+                "!resync");
+        assertReported(
+                "simulate drbd-disconnected --fail n1 --why erp", "erp may get old data on n2");
+    }
+
+    @Test
+    void aStopThatOutlastsTheShutdownOfItsHostIsNamed() {
+        assertReported(
+                "audit slow-shutdown",
+                "The stop of win may take 45m, but shutdown-escalation allows 20m",
+                "A plain reboot of n1");
+    }
+
+    @Test
+    void aClassThatPacemaker3DropsIsNamedBeforeAndAfterTheUpgrade() {
+        assertReported(
+                "audit half-upgraded",
+                "Pacemaker 3 drops the class nagios",
+                "db is no longer watched");
+        assertReported(
+                "simulate on-pacemaker-3 --why db-port",
+                "Pacemaker 3 drops the class nagios",
+                "!removed from");
+    }
+
+    @Test
+    void theRepairOfOneHostSavesNoVmOfAnotherThatIsFenced() {
+        assertReported(
+                "simulate slow-shutdown -i win_stop_0@n1=1 -i fence-n1_stop_0@n2=1 -i fence-n2_stop_0@n3=1",
+                "assuming the repair works",
+                "!migrates live");
+    }
 }

@@ -58,6 +58,7 @@ final class ResourceValidator {
                     "on-move",
                     "on-preference",
                     "on-network-loss",
+                    "uses-storage",
                     "on-change",
                     "monitor-retries",
                     "migration-attempts",

@@ -6,7 +6,9 @@ import io.systole.cib.config.ConstraintDefinition.LocationDefinition;
 import io.systole.cib.config.ConstraintDefinition.OrderDefinition;
 import io.systole.cib.config.ConstraintDefinition.TicketDefinition;
 import io.systole.model.Behavior;
+import io.systole.model.Score;
 import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.RecoveryNeed;
@@ -155,8 +157,21 @@ public final class Constraints {
     }
 
     public StorageTies storage() {
-        if (storage == null) storage = new StorageTies(situation, graph.get());
+        if (storage == null) storage = new StorageTies(situation, graph.get(), this::isBanned);
         return storage;
+    }
+
+    private boolean isBanned(Resource resource, Node node) {
+        List<Score> scores =
+                resource.lineage().stream()
+                        .flatMap(it -> locations(it).stream())
+                        .flatMap(it -> it.nodeScores().stream())
+                        .filter(it -> it.node() == node)
+                        .map(Location.NodeScore::score)
+                        .toList();
+        return scores.isEmpty()
+                ? !situation.inventory().options().symmetric()
+                : scores.contains(Score.MINUS_INFINITY);
     }
 
     /// Returns the `on-move` setting of this ordering, or else that of its dependant, `then`.

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -47,10 +48,12 @@ public final class StorageTies {
 
     private final Situation situation;
     private final TieGraph graph;
+    private final BiPredicate<Resource, Node> isBanned;
     private final StorageUseFinder finder;
     private final List<Use> uses = new ArrayList<>();
 
-    StorageTies(Situation situation, TieGraph graph) {
+    StorageTies(Situation situation, TieGraph graph, BiPredicate<Resource, Node> isBanned) {
+        this.isBanned = isBanned;
         this.situation = situation;
         this.graph = graph;
         finder = new StorageUseFinder(situation.inventory(), graph);
@@ -131,7 +134,7 @@ public final class StorageTies {
                 || graph.startsAfter(it.storage, it.user, /* isPromoted= */ false, _ -> true);
     }
 
-    /// A colocation that only lacks the role has a warning of its own. Any ordering after a clone on all hosts is enough for a presumed use.
+    /// A colocation that only lacks the role has a warning of its own. An ordering is enough after a clone on all hosts; for a presumed use, of any kind.
     private Set<Lack> lacks(Use it) {
         var lacks = EnumSet.noneOf(Lack.class);
         boolean isLenient = it.isPresumed() && it.storage.top() instanceof Clone;
@@ -141,18 +144,24 @@ public final class StorageTies {
                     graph.startsAfter(it.user, it.storage, /* isPromoted= */ false, counts)
                             ? Lack.PROMOTION
                             : Lack.ORDERING);
-        boolean isEverywhere =
-                it.storage.top() instanceof Clone clone
-                        && !clone.isPromotable()
-                        && clone.copies().max()
-                                >= situation.inventory().nodes().stream()
-                                        .filter(Node::isClusterNode)
-                                        .count();
-        if (!(isLenient && isEverywhere)
-                && !isColocated(it)
+
+        if (!isColocated(it)
+                && !(lacks.isEmpty() && isEverywhere(it))
                 && !graph.runsWith(it.user, it.storage, /* isPromoted= */ false))
             lacks.add(Lack.COLOCATION);
         return Collections.unmodifiableSet(lacks);
+    }
+
+    private boolean isEverywhere(Use it) {
+        if (!(it.storage.top() instanceof Clone clone)
+                || (clone.isPromotable() && !(it.user.top() instanceof Clone))) return false;
+        List<Node> hosts =
+                situation.inventory().nodes().stream()
+                        .filter(host -> host.isClusterNode() && !isBanned.test(it.user, host))
+                        .toList();
+        return (clone.isPromotable() ? clone.copies().promotedMax() : clone.copies().max())
+                        >= hosts.size()
+                && hosts.stream().noneMatch(host -> isBanned.test(clone, host));
     }
 
     /// Passes on the constraints that are missing.

@@ -50,7 +50,7 @@ public final class StoragePaths {
             if (directory.matches("/+[^/].*")) mounts.add(new Mount(directory, provider));
             String names = devices(it.agent().type(), value);
             DrbdReport report = reports.get(value.apply("drbd_resource"));
-            if (report != null)
+            if (report != null && !report.minors().isEmpty())
                 names +=
                         report.minors().stream()
                                 .map(minor -> "|/dev/drbd" + Pattern.quote(minor))

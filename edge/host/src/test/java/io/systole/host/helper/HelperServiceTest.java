@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.status.MemoryReport;
 import io.systole.control.guest.definition.DefinitionChecksum;
 import io.systole.host.StandIns;
+import io.systole.host.protocol.HostCapabilities;
 import io.systole.host.protocol.ListedDomain;
 import io.systole.host.ssh.SshHosts;
 import io.systole.model.GuestCapability;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -439,5 +442,22 @@ class HelperServiceTest {
         assertEquals(List.of("'-1' is not a number"), ask("pause web -1"));
         assertEquals(List.of("the request 'destroy' is incomplete"), ask("destroy 7"));
         assertEquals(List.of("'reboot' is not a request of the root helper"), ask("reboot"));
+    }
+
+    @Test
+    void hugePagesAreNeitherOfferedToOtherGuestsNorCountedTwice() throws IOException {
+        host.file("proc/meminfo", "MemTotal: 134217728 kB\nHugetlb: 67108864 kB\n");
+        host.file(
+                "web.xml",
+                "<domain type='kvm'>\n<name>www</name>\n<memory unit='GiB'>8</memory><memoryBacking><hugepages/></memoryBacking></domain>");
+        virsh("*capabilities*) echo '<capabilities/>' ;;");
+        assertEquals(
+                new MemoryReport(62 * 1024, Map.of("web", 0L)),
+                HostCapabilities.parse(
+                                ask("capabilities 0 true").stream()
+                                        .filter(it -> !it.equals("ok"))
+                                        .toList())
+                        .orElseThrow()
+                        .memory());
     }
 }

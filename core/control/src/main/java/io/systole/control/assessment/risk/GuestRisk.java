@@ -112,7 +112,7 @@ sealed interface GuestRisk extends Risk {
                     VmFindings.of(cluster.snapshot()).stream()
                             .filter(it ->
                                     severityOf(it.kind()) == severity
-                                            && it.kind() != VmFinding.Kind.STORAGE_NOT_ORDERED);
+                                            && !UntiedDisk.covers(it, cluster));
             return Risk.alike(found, VmFinding::commonPart)
                     .map(it ->
                             new Found(

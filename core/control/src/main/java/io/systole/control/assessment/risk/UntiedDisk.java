@@ -3,6 +3,7 @@ package io.systole.control.assessment.risk;
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.report.VmFinding;
 import io.systole.control.guest.facts.StorageNotes;
 import io.systole.model.NameList;
 import io.systole.model.Policy;
@@ -10,6 +11,7 @@ import io.systole.scheduler.storage.StorageUse;
 import io.systole.scheduler.storage.StorageUse.Lack;
 import io.systole.simulator.remedy.Remedy;
 import io.systole.simulator.remedy.RemedyFactory;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +44,12 @@ record UntiedDisk(List<StorageUse> uses) implements Risk {
                         ? cluster.observed()
                         : cluster.snapshot().with(noted).observe())
                 .storageUses();
+    }
+
+    /// Whether this rule judges the host's finding.
+    static boolean covers(VmFinding finding, AssessedCluster cluster) {
+        return finding.kind() == VmFinding.Kind.STORAGE_NOT_ORDERED
+                && cluster.snapshot().cib().resources().find(finding.subject()).isPresent();
     }
 
     @Override
@@ -85,8 +93,8 @@ record UntiedDisk(List<StorageUse> uses) implements Risk {
     private String what() {
         StorageUse first = uses.getFirst();
         boolean isMixed =
-                subjects().size() > 1
-                        && uses.stream().anyMatch(it -> !it.storage().equals(first.storage()));
+                !Collections.disjoint(
+                        subjects(), uses.stream().map(StorageUse::storage).distinct().toList());
         if (isMixed)
             return new UntiedDisk(
                                     uses.stream()

@@ -90,6 +90,24 @@ class CompatibilityNotesTest {
         assertEquals("xen2 machine-type pc-2", noteOn(NEW));
     }
 
+    @Test
+    void whatQemuNoLongerListsForAmdIsStillGivenToOlderMachineTypes() {
+        reportFromXen2("vendor AMD|features sse");
+        needs = new GuestNeeds("1", new GuestNeeds.HostProcessor(List.of()), "pc-q35-10.0");
+        assertEquals("", noteOn("vendor AMD|features arch-capabilities,mds-no,sse"));
+        needs = new GuestNeeds("1", new GuestNeeds.HostProcessor(List.of()), "pc-q35-10.1");
+        assertEquals("xen2 cpu-features mds-no", noteOn("vendor AMD|features mds-no,sse"));
+    }
+
+    @Test
+    void aFeatureThatTheOtherLibvirtHasNoNameForIsNotMissing() {
+        reportFromXen2(OLD + "|absent avx");
+        assertEquals(
+                "xen2 cpu-features avx", noteOn("vendor Intel|features avx,gds-no,sse,vmx-ept"));
+        reportFromXen2(OLD);
+        assertEquals("", noteOn("vendor Intel|features sse,vmx-ept"));
+    }
+
     private void reportFromXen2(String platform) {
         document =
                 new Snapshot(document, NOW, _ -> Policy.CONTINUITY)
