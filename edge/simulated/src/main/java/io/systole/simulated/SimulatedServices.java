@@ -1,5 +1,6 @@
 package io.systole.simulated;
 
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.FailedCheck.Occasion;
@@ -222,7 +223,15 @@ public final class SimulatedServices {
         String vm = call.resource();
         // A monitor with a check level above 0 tests the service, even without a service check.
         if (call.level() > 0 && !isUp(vm)) {
-            if (call.hasScript()) noteFailure(vm, host, Occasion.MIGRATION, "the service is down");
+            if (call.hasScript())
+                noteFailure(
+                        vm,
+                        host,
+                        ResourceSettings.value(cluster.document(), vm, FailedCheck.ATTRIBUTE)
+                                        .isPresent()
+                                ? Occasion.OTHER
+                                : Occasion.MIGRATION,
+                        "the service is down");
             return false;
         }
         boolean isProbe = call.is(Task.MONITOR) && !call.recurs();

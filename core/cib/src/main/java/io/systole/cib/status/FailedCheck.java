@@ -102,6 +102,10 @@ public record FailedCheck(
         return occasion == Occasion.MIGRATION && hasRun;
     }
 
+    public FailedCheck withoutBlame() {
+        return new FailedCheck(resource, host, at, Occasion.OTHER, hasRun, output);
+    }
+
     /// Returns the value of the meta-attribute.
     public String format() {
         return "%d %s %s %s %s"

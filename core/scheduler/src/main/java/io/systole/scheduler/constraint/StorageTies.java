@@ -194,7 +194,8 @@ public final class StorageTies {
                                         ? Ordering.Force.MANDATORY_INVERSE
                                         : Ordering.Force.OPTIONAL));
             }
-            if (!isColocated)
+            // A finite colocation excludes the other hosts even if the preferred one is full.
+            if (!isColocated && (binds || !situation.inventory().options().countsCapacity()))
                 colocations.accept(
                         new Colocation(
                                 id,
@@ -204,7 +205,7 @@ public final class StorageTies {
                                 ColocationReader.DEFAULT_ATTRIBUTE,
                                 Role.UNKNOWN,
                                 it.isPromoted() ? Role.PROMOTED : Role.UNKNOWN,
-                                user.options().critical(),
+                                binds && user.options().critical(),
                                 /* explicit= */ true));
         }
     }

@@ -10,7 +10,10 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ArrivalMonitor;
 import io.systole.scheduler.service.ServiceHealth;
 import io.systole.scheduler.service.ServiceWait;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,9 @@ final class ServiceHealthBuilder {
     /// When the latest start or passed check began, in epoch seconds.
     private long lastStartOrPass = -1;
 
+    /// When the VM left each host to which it has come back since.
+    private final Map<NodeName, Instant> leftBeforeReturn = new HashMap<>();
+
     ServiceHealthBuilder(Primitive resource) {
         this.resource = resource;
     }
@@ -41,6 +47,13 @@ final class ServiceHealthBuilder {
         @Nullable HistoryEntry latest = null;
         for (HistoryEntry entry : entries) {
             if (entry.interval().isRecurring()) continue;
+            if (entry.task().equals(Task.MIGRATE_TO)
+                    && entry.succeeded()
+                    && entries.stream()
+                            .anyMatch(it ->
+                                    it.task().equals(Task.MIGRATE_FROM)
+                                            && it.callId() > entry.callId()))
+                leftBeforeReturn.put(host, entry.began());
             if (latest == null || entry.callId() > latest.callId()) latest = entry;
             if (entry.task().equals(Task.START)
                     || (entry.succeeded() && ArrivalMonitor.isResult(entry)))
@@ -70,12 +83,27 @@ final class ServiceHealthBuilder {
         Optional<FailedCheck> failure =
                 recorded.filter(it -> noted.filter(note -> !note.at().isBefore(it.at())).isEmpty())
                         .or(() -> noted)
-                        .filter(it ->
-                                resource.meta(ServiceHealth.CHECK).isPresent()
-                                        || it.at().getEpochSecond() >= lastStartOrPass);
+                        .filter(this::lasts)
+                        .map(it ->
+                                it.blamesHost() && hadFailedBefore(it, noted)
+                                        ? it.withoutBlame()
+                                        : it);
         // The meta-attribute is stale if it differs from the result. It is never updated for a
         // clone instance, because all instances share it.
         boolean isNoteStale = resource.id().equals(resource.baseId()) && !failure.equals(noted);
         return new ServiceHealth(failure, isNoteStale, serviceWait);
+    }
+
+    private boolean lasts(FailedCheck failure) {
+        return resource.meta(ServiceHealth.CHECK).isPresent()
+                || failure.at().getEpochSecond() >= lastStartOrPass;
+    }
+
+    /// A service that was down before its latest arrival says nothing against that host. Otherwise the suspicion would come and go
+    /// with the VM, which would circle between that host and its partners.
+    private boolean hadFailedBefore(FailedCheck failure, Optional<FailedCheck> noted) {
+        return failure.at().isBefore(leftBeforeReturn.getOrDefault(failure.host(), Instant.MIN))
+                || noted.filter(it -> it.hasRun() && lasts(it) && it.at().isBefore(failure.at()))
+                        .isPresent();
     }
 }

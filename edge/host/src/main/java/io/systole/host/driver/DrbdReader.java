@@ -1,5 +1,8 @@
 package io.systole.host.driver;
 
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.nio.file.Files;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.DrbdReport;
 import io.systole.cib.status.DrbdReport.Disk;
@@ -38,6 +41,10 @@ public final class DrbdReader {
         }
     }
 
+    private static final Pattern STATES = Pattern.compile("\\d+: cs:\\S+( ro:\\S+ ds:\\S+)?");
+
+    private List<String> states = List.of();
+    private List<DrbdReport> reports = List.of();
     private final HostSystem host;
     private final Map<String, Fencing> fencing = new HashMap<>();
 
@@ -49,6 +56,18 @@ public final class DrbdReader {
     public synchronized List<DrbdReport> read(boolean isFresh) throws IOException {
         // The tools would try to load the module.
         if (!FileErrors.exists(host.root().resolve("proc/drbd"))) return List.of();
+        // DRBD 8.4 shows its states there, so no tool has to run while they stay the same.
+        List<String> present =
+                STATES.matcher(Files.readString(host.root().resolve("proc/drbd")))
+                        .results()
+                        .map(MatchResult::group)
+                        .toList();
+        if (isFresh || present.isEmpty() || !present.equals(states)) reports = askTools(isFresh);
+        states = present;
+        return reports;
+    }
+
+    private List<DrbdReport> askTools(boolean isFresh) throws IOException {
         Map<String, List<Entry>> resources =
                 host.run(
                                 "drbdsetup events2",

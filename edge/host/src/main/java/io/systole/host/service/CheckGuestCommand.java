@@ -1,5 +1,6 @@
 package io.systole.host.service;
 
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.cluster.report.CheckResult;
 import io.systole.control.cluster.workflow.ServiceCheck;
@@ -125,7 +126,13 @@ public final class CheckGuestCommand {
                         : "";
         try {
             if (!onFail.isEmpty() && !context.vm().isEmpty())
-                context.note(FailedCheck.Occasion.MIGRATION, Instant.now(), result);
+                context.note(
+                        ResourceSettings.value(context.resource(), FailedCheck.ATTRIBUTE)
+                                        .isPresent()
+                                ? FailedCheck.Occasion.OTHER
+                                : FailedCheck.Occasion.MIGRATION,
+                        Instant.now(),
+                        result);
         } catch (ToolException refused) { // `systoled` then takes the note from the history.
         }
         if (result.hasRun()) return print(result.output(), FAIL);

@@ -73,6 +73,7 @@ class DrbdOnMachinesIT {
     private static String block(String beginning) {
         return ManualPage.block("start/drbd.md", beginning)
                 .replace("/dev/vg/db", "/dev/ram0")
+                .replace("db.pid", "writer-db.pid")
                 .replace("protocol C;", "protocol C; ping-timeout 100;")
                 .replace("--wait", "--wait=600");
     }

@@ -360,7 +360,7 @@ final class JudgedCluster {
         sizes.checkStarts(decision.schedule());
         if (decision.schedule().graph().steps().isEmpty())
             return new Plan(decision.graph(), Optional.empty());
-        Element complete = TrueStorage.withAllConstraints(cib.root());
+        Element complete = TrueStorage.withExactConstraints(cib.root());
         var found =
                 Invariants.check(
                         complete == cib.root() ? cib : CibReader.fromTree(complete, cib),

@@ -7,6 +7,7 @@ import io.systole.control.cluster.edit.ResourceSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /// The storage that each VM really uses. It stands in the VM's `description`, which the product does not read.
 final class TrueStorage {
@@ -42,12 +43,23 @@ final class TrueStorage {
         return resource.selfAndDescendants().anyMatch(it -> it.attribute("name", "").equals(name));
     }
 
-    /// Returns the CIB as a careful administrator would have written it.
+    /// Returns the CIB as a careful administrator would have written it, with top-level resources only.
     static Element withAllConstraints(Element document) {
+        return withAllConstraints(document, Element::id);
+    }
+
+    /// The same with the mount itself in place of its group, which changes some of Pacemaker's scores.
+    static Element withExactConstraints(Element document) {
+        return withAllConstraints(
+                document,
+                it -> it.is("group") ? it.children("primitive").toList().getLast().id() : it.id());
+    }
+
+    private static Element withAllConstraints(Element document, Function<Element, String> name) {
         Element complete = document;
         for (var use : in(document).entrySet()) {
             String vm = use.getKey();
-            String storage = use.getValue().id();
+            String storage = name.apply(use.getValue());
             boolean isPromoted = has(use.getValue(), "promotable");
             complete =
                     CibValues.changingConstraints(
