@@ -155,7 +155,8 @@ public final class Scheduler {
         var stock =
                 InterpretedStatus.read(
                         Inventory.expand(input.cib(), input.now(), Policy.PACEMAKER));
-        return place(stock, Constraints.resolve(stock.inventory(), stock), Holds.NONE);
+        return place(
+                stock, Constraints.resolve(stock.inventory(), stock, input.policy()), Holds.NONE);
     }
 
     private static Assignment place(Situation situation, Constraints constraints, Holds holds) {

@@ -248,6 +248,38 @@ class ReportedClustersTest {
     }
 
     @Test
+    void aChainOfStopsThatOutlastsAShutdownIsNamed() throws IOException {
+        dev(
+                variant(
+                        "ordered-not-colocated",
+                        "name=\"stop\" interval=\"0s\" timeout=\"120s\"",
+                        "name=\"stop\" interval=\"0s\" timeout=\"19min\""),
+                "doctor");
+        assertShown("The stop of erp, then erp-fs, then erp-data may take 21m40s");
+    }
+
+    @Test
+    void aSecondaryWithoutAScoreIsBehindUnlessTheAgentAlwaysRemovesIt() throws IOException {
+        String text =
+                Files.readString(REPORTS.resolve("drbd-disconnected.xml"))
+                        .replace("value=\"1000\"", "value=\"0\"");
+        for (String value : List.of("unexpected", "true")) {
+            Files.writeString(
+                    folder.resolve("hidden.xml"),
+                    text.replace(
+                            "id=\"r0-p\">",
+                            "id=\"r0-p\"><nvpair id='h' name='remove_master_score_if_peer_primary' value='%s'/>"
+                                    .formatted(value)));
+            out.getBuffer().setLength(0);
+            dev(folder.resolve("hidden").toString(), "doctor");
+            assertEquals(
+                    value.equals("unexpected"),
+                    Output.shows(out.toString(), "n1 has the only current data"),
+                    out::toString);
+        }
+    }
+
+    @Test
     void aDiskNeedsBothOfItsConstraints() throws IOException {
         dev("drbd-ordered-after-start", "doctor");
         dev(

@@ -6,6 +6,7 @@ import io.systole.cib.config.ConstraintDefinition.LocationDefinition;
 import io.systole.cib.config.ConstraintDefinition.OrderDefinition;
 import io.systole.cib.config.ConstraintDefinition.TicketDefinition;
 import io.systole.model.Behavior;
+import io.systole.model.Policy;
 import io.systole.model.Score;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
@@ -81,6 +82,11 @@ public final class Constraints {
     /// Reads the configured constraints, and adds those implied by node health, groups, containers and negative
     /// colocations.
     public static Constraints resolve(Inventory inventory, Situation situation) {
+        return resolve(inventory, situation, inventory.policy());
+    }
+
+    /// @param policy decides whether the missing ties to storage are supplied
+    public static Constraints resolve(Inventory inventory, Situation situation, Policy policy) {
         var targets = new ConstraintTargets(inventory, situation);
         var locations = new ArrayList<Location>();
         var orderings = new ArrayList<Ordering>();
@@ -121,7 +127,7 @@ public final class Constraints {
         for (ConstraintDefinition definition : inventory.cib().configuration().constraints())
             if (definition instanceof OrderDefinition order)
                 constraints.onMove.put(order.id(), OnMove.of(order));
-        if (inventory.policy().has(Behavior.TIE_TO_STORAGE) && StorageTies.mayExistIn(inventory)) {
+        if (policy.has(Behavior.TIE_TO_STORAGE) && StorageTies.mayExistIn(inventory)) {
             var supplied = new ArrayList<Ordering>();
             constraints.storage().supply(supplied::add, colocations::add);
             // They come first, because a weaker ordering of the same actions would hide them.

@@ -1,5 +1,6 @@
 package io.systole.scheduler.need;
 
+import io.systole.model.Task;
 import io.systole.cib.status.DrbdReport;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
@@ -50,6 +51,9 @@ public final class ReplicationFinder {
     private final List<Primitive> vms;
     private final Map<NodeName, Integer> scores = new LinkedHashMap<>();
     private final Map<NodeName, DrbdReport> reports = new LinkedHashMap<>();
+
+    /// The hosts on which it is being started or stopped, and so is expected to lack its link.
+    private final List<NodeName> changing = new ArrayList<>();
 
     /// The hosts that write to it.
     private final List<NodeName> writers = new ArrayList<>();
@@ -111,6 +115,11 @@ public final class ReplicationFinder {
                         ? situation.isServing(instance) || users.contains(node.name())
                         : withLost && score.isPresent())) continue;
                 scores.put(node.name(), LenientParser.atLeast(score.orElse("0"), 0));
+                if (situation
+                        .of(instance)
+                        .pending()
+                        .filter(it -> it.task().equals(Task.START) || it.task().equals(Task.STOP))
+                        .isPresent()) changing.add(node.name());
                 DrbdReport report =
                         reportsOf.apply(node).get(parameters.getOrDefault("drbd_resource", name));
                 if (report != null) reports.put(node.name(), report);
@@ -164,7 +173,10 @@ public final class ReplicationFinder {
         if (writers.stream()
                 .allMatch(it -> it.equals(host) || (mayReach(host, it) && mayReach(it, host))))
             return Optional.empty();
-        return Optional.of(writers.contains(host) ? Copy.DIVERGED : Copy.DISCONNECTED);
+        return Optional.of(
+                writers.contains(host)
+                        ? Copy.DIVERGED
+                        : changing.contains(host) ? Copy.BEHIND : Copy.DISCONNECTED);
     }
 
     private boolean mayReach(NodeName from, NodeName to) {

@@ -5,6 +5,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
 import io.systole.control.cluster.edit.PublishedFacts;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.PendingChanges;
@@ -447,7 +448,9 @@ final class JudgedCluster {
     private void checkTarget(String vm, NodeName source, NodeName target) {
         sizes.migrates(vm, source, target);
         for (Layout.Disk it : layout.disks())
-            if (it.machine().equals(vm)) storage.migrates(it, source, target, plannedAt);
+            if (it.machine().equals(vm)
+                    && ResourceSettings.value(configuration, vm, "uses-storage").isEmpty())
+                storage.migrates(it, source, target, plannedAt);
         boolean isUnfit = PublishedFacts.of(planned, target).contains(vm + " definition-missing ");
         boolean canWait = !health.unclean.contains(source) && !health.leaving.contains(source);
         if (isUnfit && canWait && !health.forced.contains(vm))

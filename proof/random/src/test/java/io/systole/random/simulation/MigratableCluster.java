@@ -205,7 +205,22 @@ final class MigratableCluster {
                                 .adding(meta)
                                 .adding(parts.size() == 1 ? parts.getFirst() : grouped(parts)));
         for (int left = oneIn(3) ? 2 : 1; left > 0; left--) {
-            String vm = add(machine());
+            Element machine = machine();
+            // Half of them are taken at their constraints' word.
+            String vm =
+                    add(
+                            ids % 2 == 0
+                                    ? machine
+                                    : machine.adding(
+                                            Element.of(
+                                                            "meta_attributes",
+                                                            "id",
+                                                            machine.id() + "-loose")
+                                                    .adding(
+                                                            Element.pair(
+                                                                    machine.id() + "-uses",
+                                                                    "uses-storage",
+                                                                    "none"))));
             boolean ordered = !oneIn(4);
             boolean colocated = !ordered || !oneIn(3);
             if (ordered)

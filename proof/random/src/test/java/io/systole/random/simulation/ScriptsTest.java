@@ -56,6 +56,8 @@ class ScriptsTest {
                     CHECK_ABSENT_GUESTS         | reported-crash-aborts-a-migration | s longer than in an idle cluster
                     TRY_TARGETS_IN_TURN         | drain-tries-each-target | web could leave its drained host, but stays
                     AWAIT_STORAGE               | storage-is-awaited-despite-a-clean-up-and-a-drain | nfs:#: is stopped
+                    TIE_TO_STORAGE              | drain-keeps-a-vm-with-untied-storage | stop of disk beneath web
+                    KEEP_LAST_COPY              | no-migration-to-a-disconnected-primary | web migrates to old data
                     KEEP_LAST_COPY              | drain-waits-for-a-resync | the only current copy of r# is stopped
                     AWAIT_SERVICE_IN_BACKGROUND | recovery-does-not-wait-for-a-service | the start of db blocks the cluster
                     """)

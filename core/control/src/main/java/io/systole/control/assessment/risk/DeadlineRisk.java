@@ -16,6 +16,7 @@ import io.systole.transition.TransitionGraph;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,16 +50,22 @@ sealed interface DeadlineRisk extends Risk {
                                     !it.migratable()
                                             || graph.needs(it.id()).anyMatch(fixed::contains))
                             .toList();
+            var timeouts = new HashMap<String, Duration>();
+            stopped.forEach(it -> timeouts.computeIfAbsent(it.id(), id -> timeout(id, cluster)));
+            boolean mayBeSlow =
+                    stopped.stream()
+                            .map(PrimitiveState::id)
+                            .distinct()
+                            .anyMatch(last ->
+                                    Stream.concat(Stream.of(last), graph.startsAfter(last))
+                                                    .map(it ->
+                                                            timeouts.getOrDefault(
+                                                                    it, Duration.ZERO))
+                                                    .reduce(Duration.ZERO, Duration::plus)
+                                                    .compareTo(allowed)
+                                            >= 0);
             return cluster.online().stream()
-                    .filter(host ->
-                            stopped.stream()
-                                            .filter(it ->
-                                                    it.nodes().contains(host)
-                                                            || !graph.isCloned(it.id()))
-                                            .map(it -> timeout(it.id(), cluster))
-                                            .reduce(Duration.ZERO, Duration::plus)
-                                            .compareTo(allowed)
-                                    >= 0)
+                    .filter(_ -> mayBeSlow)
                     .flatMap(it -> of(it, allowed, cluster.snapshot()));
         }
 
