@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,11 +105,15 @@ class ShutdownCommandTest extends TextbookCommands {
                         .steps())
             if (it.operation().equals(Task.STOP))
                 it.resource().ifPresent(name -> stops.put(name.id(), it));
-        assertEquals(Optional.of("30000"), stops.get(vms.get(0)).meta("timeout"));
-        assertEquals("20", stops.get(vms.get(0)).attributes().get("shutdown_timeout"));
+        assertEquals(
+                Optional.of("30000"),
+                Objects.requireNonNull(stops.get(vms.get(0))).meta("timeout"));
+        assertEquals(
+                "20",
+                Objects.requireNonNull(stops.get(vms.get(0))).attributes().get("shutdown_timeout"));
         assertEquals(
                 Optional.of(Long.toString(now.observe().timeout(vms.get(1), Task.STOP).toMillis())),
-                stops.get(vms.get(1)).meta("timeout"));
+                Objects.requireNonNull(stops.get(vms.get(1))).meta("timeout"));
     }
 
     @Test
