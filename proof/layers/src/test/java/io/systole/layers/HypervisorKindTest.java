@@ -58,6 +58,7 @@ class HypervisorKindTest {
                     "Hypervisor.definition",
                     "SimulatedAgents.precheck",
                     "SimulatedGuest.parse",
+                    "StorageUseFinder.VM_PATHS",
                     "XenConfig.parse");
 
     /// The constants, the agents' names, and the literals by which a kind can be told.
