@@ -1,9 +1,9 @@
 package io.systole.simulated;
 
-import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.FailedCheck.Occasion;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.report.ArrivalWatch;
 import io.systole.control.cluster.report.ServiceReport;
 import io.systole.control.cluster.view.Snapshot;

@@ -253,12 +253,15 @@ class GuestNetworkTest extends SimulatedCommands {
         expect(12, "drain n1", "the service of db failed on its arrival there");
     }
 
-    @Test void aWatchWithoutAVerdictIsNoPass() { start(2, /* isChecked= */ true);
-cluster.network().set(N2, Port.HOST_ONLY);
-cluster.checks().hangDaemon(N2, Duration.ofMinutes(10));
-expect(14, "migrate db n2", "systoled on n2 has given no verdict"); }
+    @Test
+    void aWatchWithoutAVerdictIsNoPass() {
+        start(2, /* isChecked= */ true);
+        cluster.network().set(N2, Port.HOST_ONLY);
+        cluster.checks().hangDaemon(N2, Duration.ofMinutes(10));
+        expect(14, "migrate db n2", "systoled on n2 has given no verdict");
+    }
 
-@Test
+    @Test
     void aVmWithoutACheckIsWatchedByItsGuestAgent() {
         start(2, /* isChecked= */ false);
         cluster.services().killInMigration("db");

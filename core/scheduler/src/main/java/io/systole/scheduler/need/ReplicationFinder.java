@@ -1,11 +1,11 @@
 package io.systole.scheduler.need;
 
-import io.systole.model.Task;
 import io.systole.cib.status.DrbdReport;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Score;
+import io.systole.model.Task;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.constraint.Location;
 import io.systole.scheduler.inventory.Clone;

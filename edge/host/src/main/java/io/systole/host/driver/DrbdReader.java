@@ -1,8 +1,5 @@
 package io.systole.host.driver;
 
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.nio.file.Files;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.DrbdReport;
 import io.systole.cib.status.DrbdReport.Disk;
@@ -11,6 +8,7 @@ import io.systole.cib.status.DrbdReport.Link;
 import io.systole.host.files.FileErrors;
 import io.systole.pacemaker.tools.Programs;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -19,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package io.systole.host.service;
 
-import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.report.CheckResult;
 import io.systole.control.cluster.workflow.ServiceCheck;
 import io.systole.host.check.GuestAgent;
