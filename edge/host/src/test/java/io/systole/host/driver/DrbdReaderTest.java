@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The answers have the form that DRBD 8.4 gives in `DrbdOnMachinesIT`. Those with named peers follow the manual of DRBD 9.
+/// The answers have the form that DRBD 8.4 gives in `DrbdOnMachinesIT`. Those with named peers are assumed for DRBD 9.
 class DrbdReaderTest {
     private static final String EVENTS =
 """
