@@ -144,13 +144,12 @@ class CheckedMigrationIT {
         source.run(
                 "touch '/opt/a b.iso'; ip link add br1 type bridge; ip link add port master br2 type veth; ip link set br2 up");
 
+        // A host publishes its defects before its report, and only that has the warning.
         Command plan =
-                untilSays(
-                        "drain %s --plan".formatted(source),
-                        "its disk /opt/a b.iso is missing there");
+                untilSays("drain %s --plan".formatted(source), "its bridge br2 is down there");
         assertEquals(12, plan.exitCode());
+        assertSays(plan, "its disk /opt/a b.iso is missing there");
         assertSays(plan, "its bridge br1 is missing there");
-        assertSays(plan, "its bridge br2 is down there");
         assertFalse(plan.output().contains("/old"), plan.output());
     }
 
