@@ -5,6 +5,7 @@ import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.Software.CURL;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.Needs;
+import io.systole.hosts.cluster.Operation;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Systoled;
@@ -164,6 +166,28 @@ class XenLeftoverIT {
                 watch.operations("monitor", vm).stream().filter(it -> it.exitCode() != 0).count());
         assertFalse(cluster.logged(vm + " domain absent").isEmpty());
         cluster.disable(vm);
+    }
+
+    @Test
+    void aDeadlineEndsAGuestForWhichTheAgentWouldWait() {
+        var watch = cluster.watch();
+        source.run("touch /shared/ignores-shutdown-deaf");
+        cluster.add(guest("deaf").withParameter("shutdown_timeout", "300").withStopTimeout("360s"));
+        String refusal = daemons.getFirst().attempt("shutdown --within 1s --yes").output();
+        systole(refusal.replaceFirst("(?s).*systole (shutdown --within \\w+).*", "$1 --yes"));
+
+        assertEquals(
+                List.of(0),
+                watch.operations("stop", "deaf").stream().map(Operation::exitCode).toList());
+        assertSays(
+                "deaf was powered off",
+                cluster.hosts().stream()
+                        .map(it -> it.run("cat /var/log/systoled.log"))
+                        .collect(joining()));
+        assertEquals(List.of(), watch.storageTaken());
+        source.run("rm /shared/ignores-shutdown-deaf");
+        cluster.disable("deaf");
+        systole("shutdown --cancel");
     }
 
     @Test

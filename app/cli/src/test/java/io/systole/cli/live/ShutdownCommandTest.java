@@ -86,7 +86,7 @@ class ShutdownCommandTest extends TextbookCommands {
     }
 
     @Test
-    void aDeadlineCutsTheAgentsOwnWaitButNoSave() {
+    void aDeadlineCutsNeitherAnAgentThatWaitsLongerNorASave() {
         List<String> vms = cluster.resources().vms();
         change(it ->
                 ResourceSettings.withParameter(
@@ -105,15 +105,14 @@ class ShutdownCommandTest extends TextbookCommands {
                         .steps())
             if (it.operation().equals(Task.STOP))
                 it.resource().ifPresent(name -> stops.put(name.id(), it));
-        assertEquals(
-                Optional.of("30000"),
-                Objects.requireNonNull(stops.get(vms.get(0))).meta("timeout"));
-        assertEquals(
-                "20",
-                Objects.requireNonNull(stops.get(vms.get(0))).attributes().get("shutdown_timeout"));
-        assertEquals(
-                Optional.of(Long.toString(now.observe().timeout(vms.get(1), Task.STOP).toMillis())),
-                Objects.requireNonNull(stops.get(vms.get(1))).meta("timeout"));
+        for (String vm : vms)
+            assertEquals(
+                    Optional.of(
+                            vms.indexOf(vm) < 2
+                                    ? Long.toString(now.observe().timeout(vm, Task.STOP).toMillis())
+                                    : "30000"),
+                    Objects.requireNonNull(stops.get(vm)).meta("timeout"),
+                    vm);
     }
 
     @Test
@@ -129,5 +128,15 @@ class ShutdownCommandTest extends TextbookCommands {
         startReported("slow-shutdown");
         type("drain %s --plan".formatted(host("win").orElseThrow()));
         assertReported("The stop of win may take up to 45m");
+    }
+
+    @Test
+    void aWaitOfTheAgentThatOutlastsTheStopIsNamed() {
+        type("doctor");
+        assertNotReported("shutdown_timeout");
+        change(it -> ResourceSettings.withParameter(it, "db", "shutdown_timeout", "3600"));
+        pass(300);
+        type("doctor");
+        assertReported("shutdown_timeout of db does not fit into the stop timeout");
     }
 }

@@ -2,6 +2,7 @@ package io.systole.cib.status;
 
 import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.document.Element;
+import io.systole.model.LenientParser;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -98,6 +99,11 @@ public record ClusterShutdown(
         return !notes(document).isEmpty();
     }
 
+    /// Whether a shutdown with a [#stopLimit] is noted, in any phase.
+    public static boolean limitsStops(Element document) {
+        return notes(document).values().stream().anyMatch(it -> it.group("limit") != null);
+    }
+
     public static boolean isInForce(Element document) {
         return notes(document).values().stream()
                 .limit(1)
@@ -109,6 +115,18 @@ public record ClusterShutdown(
     /// Whether the stop of a VM with these parameters saves its memory. That must not be cut short: half a state file would keep it from starting.
     public static boolean savesGuest(Map<String, String> parameters) {
         return !parameters.getOrDefault("snapshot", "").isEmpty();
+    }
+
+    /// Returns how long a guest of the agent `Xen` may take to shut down, if its stop has this limit. That is the agent's default.
+    public static Duration guestWait(Duration stopLimit) {
+        return stopLimit.multipliedBy(2).dividedBy(3);
+    }
+
+    /// Whether the agent would wait for the guest beyond a stop that is cut to this limit. It gets the parameters of the start, so no
+    /// plan can change that. Such a stop keeps its timeout, and `systoled` powers the guest off.
+    public static boolean outwaits(Map<String, String> parameters, Duration stopLimit) {
+        return LenientParser.integer(parameters.getOrDefault("shutdown_timeout", "")).orElse(0)
+                > guestWait(stopLimit).toSeconds();
     }
 
     public static boolean isMark(String name) {

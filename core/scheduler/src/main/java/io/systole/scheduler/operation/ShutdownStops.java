@@ -7,7 +7,6 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.plan.Action;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,18 +35,10 @@ public final class ShutdownStops {
     }
 
     private static void limit(Action stop, Map<String, String> parameters, Duration limit) {
-        if (ClusterShutdown.savesGuest(parameters)
-                || LenientParser.integer(stop.meta().getOrDefault("timeout", "")).orElse(0)
-                        <= limit.toMillis()) return;
-        stop.setMeta("timeout", Long.toString(limit.toMillis()));
-        // The agent `Xen` prefers this parameter to its default, which is two thirds of the
-        // timeout.
-        long wait = limit.toSeconds() * 2 / 3;
-        if (LenientParser.integer(parameters.getOrDefault("shutdown_timeout", "")).orElse(0)
-                > wait) {
-            var own = new LinkedHashMap<>(stop.ownParameters());
-            own.put("shutdown_timeout", Long.toString(wait));
-            stop.setOwnParameters(own);
-        }
+        if (!ClusterShutdown.savesGuest(parameters)
+                && !ClusterShutdown.outwaits(parameters, limit)
+                && LenientParser.integer(stop.meta().getOrDefault("timeout", "")).orElse(0)
+                        > limit.toMillis())
+            stop.setMeta("timeout", Long.toString(limit.toMillis()));
     }
 }

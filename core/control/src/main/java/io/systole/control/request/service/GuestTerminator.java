@@ -1,11 +1,14 @@
 package io.systole.control.request.service;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.report.Reported;
 import io.systole.control.cluster.workflow.HardStop;
 import io.systole.control.cluster.workflow.Restart;
 import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.observe.Observation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -15,7 +18,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/// Ends the wait for the shutdown of a guest on this host: at once for a [HardStop], and soon for a guest that shows no life.
+/// Ends the wait for the shutdown of a guest on this host: at once for a [HardStop], soon for a guest that shows no life, and in
+/// time for the deadline of a [ClusterShutdown].
 /// Not thread-safe.
 final class GuestTerminator {
     /// In this time a guest that has got the request to shut down writes to its disks.
@@ -28,6 +32,7 @@ final class GuestTerminator {
     private final ServiceHost host;
     private final Consumer<String> log;
     private final Map<String, Lifeless> lifeless = new LinkedHashMap<>();
+    private final Map<String, Instant> deadlines = new LinkedHashMap<>();
     private final Map<String, ServiceHost.Pending<Reported<Boolean>>> calls = new LinkedHashMap<>();
 
     GuestTerminator(NodeName self, ServiceHost host, Consumer<String> log) {
@@ -70,6 +75,11 @@ final class GuestTerminator {
             if (HardStop.isInForce(document, vm, now)
                     && ActiveOnHost.on(document, self).contains(vm))
                 calls.computeIfAbsent(vm, _ -> host.powerOff(vm, OptionalLong.empty()));
+        updateDeadlines(vms, now);
+        deadlines.forEach((vm, deadline) -> {
+            if (!now.isBefore(deadline))
+                calls.computeIfAbsent(vm, _ -> host.powerOff(vm, OptionalLong.empty()));
+        });
         new LinkedHashMap<>(lifeless)
                 .forEach((vm, it) -> {
                     if (now.isBefore(it.since.plus(GRACE))) return;
@@ -77,5 +87,23 @@ final class GuestTerminator {
                     calls.put(vm, host.powerOff(vm, OptionalLong.of(it.diskRequests)));
                 });
         return error;
+    }
+
+    /// Notes by when each guest must be off whose agent would wait too long for it.
+    private void updateDeadlines(CheckedVms vms, Instant now) {
+        Optional<Duration> limit =
+                vms.cluster
+                        .shutdown()
+                        .filter(ClusterShutdown::isInForce)
+                        .flatMap(ClusterShutdown::stopLimit);
+        deadlines.keySet().removeIf(it -> limit.isEmpty() || !vms.isStopping(it));
+        if (limit.isEmpty()) return;
+        Observation observed = vms.cluster.observe();
+        for (String vm : observed.configured().vms())
+            if (vms.isStopping(vm)
+                    && ActiveOnHost.on(vms.cluster.document(), self).contains(vm)
+                    && observed.timeout(vm, Task.STOP).compareTo(limit.get()) > 0
+                    && ClusterShutdown.outwaits(observed.parameters(vm, self), limit.get()))
+                deadlines.putIfAbsent(vm, now.plus(ClusterShutdown.guestWait(limit.get())));
     }
 }

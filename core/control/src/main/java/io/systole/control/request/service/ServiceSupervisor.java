@@ -1,6 +1,7 @@
 package io.systole.control.request.service;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.CutOffNote;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.CibStore;
@@ -58,6 +59,7 @@ public final class ServiceSupervisor {
     private @Nullable Element configuration;
     private Map<String, CheckSettings> checks = Map.of();
     private List<String> hardStops = List.of();
+    private boolean limitsStops;
     private @Nullable CheckedVms vms;
     private Instant updatedAt = Instant.EPOCH;
     private Instant listenedAt = Instant.EPOCH;
@@ -88,7 +90,8 @@ public final class ServiceSupervisor {
     /// Whether the CIB gives any supervisor work.
     public static boolean isNeeded(Element document) {
         return CheckSettings.all(document).values().stream().anyMatch(it -> it.isRegular())
-                || !HardStop.marked(document).isEmpty();
+                || !HardStop.marked(document).isEmpty()
+                || ClusterShutdown.limitsStops(document);
     }
 
     /// Returns the time until the next call of [#update]. It is short while a migration waits for its watch.
@@ -115,6 +118,7 @@ public final class ServiceSupervisor {
                 if (agents.notice(present, checks.keySet())
                         || !watches.isEmpty()
                         || !hardStops.isEmpty()
+                        || limitsStops
                         || restarter.isBusy()) error = supervise(present);
                 else vms = null;
             } finally {
@@ -138,6 +142,7 @@ public final class ServiceSupervisor {
         configuration = present;
         checks = CheckSettings.all(document);
         hardStops = HardStop.marked(document);
+        limitsStops = ClusterShutdown.limitsStops(document);
         if (!checks.isEmpty()) peers.expectNews(now);
         watches.entrySet()
                 .removeIf(it ->
