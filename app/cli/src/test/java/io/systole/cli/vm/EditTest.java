@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.model.NodeName;
+import io.systole.scheduler.storage.StorageUse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,5 +122,23 @@ class EditTest {
         vms.expect(editTo(LARGER), 0);
         assertTrue(vms.configuration().contains("\"memory\" value=\"4096\""), vms.configuration());
         assertTrue(vms.configuration().contains("\"hv_memory\" value=\"1\""));
+    }
+
+    @Test
+    void aStoppedVmNoLongerNeedsTheStorageThatAnEditTakesAway() throws IOException {
+        vms.expect("stop app", 0);
+        vms.cluster.change(
+                vms.cluster.document(),
+                ResourceSettings.with(
+                        vms.cluster.document(), "app", StorageUse.NOTE, "store-clone"));
+        Path file = directory.resolve("app.xml");
+        String larger = xml("app", "/srv/vms/app").replace(">2<", ">4<");
+        vms.expect("edit app --file " + Files.writeString(file, larger), 0);
+        assertTrue(vms.configuration().contains(StorageUse.NOTE));
+        vms.expect(
+                "edit app --file "
+                        + Files.writeString(file, larger.replaceFirst("<disk.*</disk>", "")),
+                0);
+        assertFalse(vms.configuration().contains(StorageUse.NOTE), vms.configuration());
     }
 }

@@ -294,6 +294,16 @@ final class ResourceValidator {
                             setting.called(name + " policy"),
                             AllowedValues.of("live", "relocate"),
                             IGNORED);
+            case "uses-storage" -> {
+                for (String id : value.split("[ ,]+"))
+                    if (!id.isEmpty() && !id.equals("none") && !names.isResource(id))
+                        problems.warning(
+                                pair,
+                                "%s: %s names '%s', which is no resource"
+                                        .formatted(subject, name, id),
+                                "Its storage is detected as without the meta-attribute.",
+                                "List the ids of its storage, or say 'none'.");
+            }
             case "clone-max" -> checkInstanceLimit(setting, CloneDefinition.MAX_INSTANCES);
             case "monitor-retries" -> {
                 if (!value.strip().matches("[0-9]"))

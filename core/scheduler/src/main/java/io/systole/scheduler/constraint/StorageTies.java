@@ -91,7 +91,6 @@ public final class StorageTies {
     /// Whether a constraint would have to be supplied if the VM's definition named this storage.
     public boolean isMissing(String vm, String storage) {
         return finder.named(vm)
-                .filter(it -> it.meta(StorageUse.SETTING).isEmpty())
                 .flatMap(user ->
                         finder.named(storage)
                                 .map(it -> new Use(user, it, new Evidence.Definition())))

@@ -20,7 +20,6 @@ final class StorageUseFinder {
     private static final List<String> VM_PATHS = List.of("config", "xmfile", "snapshot");
     private static final List<String> STORAGE_PATHS =
             List.of("device", "encrypted_dev", "directory");
-    private static final Pattern NETWORK_TYPES = Pattern.compile("nfs4?|cifs|smb.*|glusterfs|ceph");
 
     /// The agents that may follow storage in a group, without making that group a service.
     private static final Pattern HOST_DAEMONS =
@@ -59,26 +58,38 @@ final class StorageUseFinder {
     /// Returns the storage of the user, each with the best evidence.
     Map<Primitive, Evidence> of(Primitive user) {
         var found = new LinkedHashMap<Primitive, Evidence>();
-        if (user.meta(StorageUse.SETTING).isPresent())
-            listedIn(StorageUse.SETTING, user).forEach(it -> found.put(it, new Evidence.Setting()));
-        else {
-            Map<String, String> parameters = inventory.parameters(user, Optional.empty());
-            addByPaths(user, parameters, found);
-            if (!user.isVm()) addLockManager(user, parameters, found);
-            listedIn(StorageUse.NOTE, user)
-                    .forEach(it -> found.putIfAbsent(it, new Evidence.Definition()));
-            if (user.isVm()
-                    || !NETWORK_TYPES.matcher(parameters.getOrDefault("fstype", "")).matches())
-                addPresumed(user, found);
-        }
+        Map<String, String> parameters = inventory.parameters(user, Optional.empty());
+        listedIn(StorageUse.SETTING, user).forEach(it -> found.put(it, new Evidence.Setting()));
+        addByPaths(user, parameters, found);
+        if (!user.isVm()) addLockManager(user, parameters, found);
+        listedIn(StorageUse.NOTE, user)
+                .forEach(it -> found.putIfAbsent(it, new Evidence.Definition()));
+        if (!hasValidSetting(user) && (user.isVm() || !StoragePaths.isNetworkMount(parameters)))
+            addPresumed(user, found);
         found.remove(user);
         return found;
     }
 
+    /// A misspelled id may stand for any storage.
+    private boolean hasValidSetting(Primitive user) {
+        return user.meta(StorageUse.SETTING)
+                .filter(value ->
+                        !value.isBlank()
+                                && ids(value)
+                                        .allMatch(it ->
+                                                it.equals(StorageUse.NONE)
+                                                        || named(it).isPresent()))
+                .isPresent();
+    }
+
     private Stream<Primitive> listedIn(String attribute, Primitive user) {
         return user.meta(attribute).stream()
-                .flatMap(it -> Stream.of(it.split("[ ,]+")))
+                .flatMap(StorageUseFinder::ids)
                 .flatMap(it -> named(it).stream());
+    }
+
+    private static Stream<String> ids(String list) {
+        return Stream.of(list.split("[ ,]+")).filter(it -> !it.isEmpty());
     }
 
     /// Returns the primitive of this id; of a group or clone, its last storage or else its last member.

@@ -133,4 +133,9 @@ public final class StoragePaths {
         String directory = path + "/";
         return directory.contains("//") ? directory.replaceAll("/+", "/") : directory;
     }
+
+    /// Whether a `Filesystem` with these parameters mounts what a server exports.
+    public static boolean isNetworkMount(Map<String, String> parameters) {
+        return parameters.getOrDefault("fstype", "").matches("nfs4?|cifs|smb.*|glusterfs|ceph");
+    }
 }

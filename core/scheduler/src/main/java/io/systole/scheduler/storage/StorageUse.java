@@ -17,8 +17,10 @@ public record StorageUse(
         boolean isOrdered,
         Set<Lack> lacks,
         boolean isContradicted) {
-    /// The meta-attribute in which an administrator lists the storage of a resource, or says `none`.
+    /// The meta-attribute in which an administrator lists the storage of a resource, or says [#NONE]. Nothing is presumed then.
     public static final String SETTING = "uses-storage";
+
+    public static final String NONE = "none";
 
     /// The meta-attribute in which `systoled` lists the storage that a VM's definition names, if a constraint is missing.
     public static final String NOTE = "systole-storage";

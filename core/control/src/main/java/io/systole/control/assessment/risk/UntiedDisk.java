@@ -69,8 +69,8 @@ record UntiedDisk(List<StorageUse> uses) implements Risk {
                         + ". ";
         String end =
                 (uses.stream().anyMatch(StorageUse::isPresumed)
-                        ? " If that storage is not used, set the meta-attribute %s=none."
-                                .formatted(StorageUse.SETTING)
+                        ? " If that storage is not used, list all that is in the meta-attribute %s, or set it to %s."
+                                .formatted(StorageUse.SETTING, StorageUse.NONE)
                         : "");
         if (first.isContradicted())
             return new Description(

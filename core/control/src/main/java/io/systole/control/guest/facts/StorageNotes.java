@@ -68,6 +68,15 @@ public final class StorageNotes {
         return changed;
     }
 
+    /// Returns the CIB in which the VM's note names no other storage than this.
+    public static Element limitedTo(Element document, String vm, List<String> storage) {
+        Set<String> noted =
+                ResourceSettings.find(document, vm)
+                        .map(StorageNotes::noted)
+                        .orElseGet(TreeSet::new);
+        return noted.retainAll(storage) ? with(document, vm, noted) : document;
+    }
+
     private static Set<String> noted(Element vm) {
         return new TreeSet<>(
                 ResourceSettings.value(vm, StorageUse.NOTE)

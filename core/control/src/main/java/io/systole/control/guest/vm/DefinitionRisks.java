@@ -21,7 +21,7 @@ public record DefinitionRisks(String vm, Definition definition, StorageResources
             found.add(new Found(vm, Kind.CANNOT_MIGRATE, it.describe()));
         for (String it : definition.unchecked()) found.add(new Found(vm, Kind.NOT_CHECKED, it));
         for (HostUse use : definition.uses()) {
-            // A bridge is no storage, and `ofState` covers the state files.
+            // A bridge is no storage, and `ofState` covers the other risks of state files.
             if (use.role() == HostUse.Role.BRIDGE || use.isState()) continue;
             if (use.role() == HostUse.Role.HOST_DISK)
                 found.add(new Found(vm, Kind.LOCAL_DISK, "the " + use.source()));
@@ -31,11 +31,9 @@ public record DefinitionRisks(String vm, Definition definition, StorageResources
                     && storage.locate(use.source()).exists()
                     && storage.isLocal(use.source()))
                 found.add(new Found(vm, Kind.LOCAL_DISK, use.source()));
-            else
-                storage.resource(use.source())
-                        .filter(needs.negate())
-                        .ifPresent(it -> found.add(new Found(vm, Kind.STORAGE_NOT_ORDERED, it)));
         }
+        for (String it : storage.resources(definition))
+            if (!needs.test(it)) found.add(new Found(vm, Kind.STORAGE_NOT_ORDERED, it));
         return List.copyOf(found);
     }
 

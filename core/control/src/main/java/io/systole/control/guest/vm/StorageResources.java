@@ -4,8 +4,10 @@ import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.guest.definition.Definition;
 import io.systole.control.guest.definition.HostUse;
 import io.systole.control.guest.definition.PathLocation;
+import io.systole.control.guest.definition.StateCopy;
 import io.systole.model.NodeName;
 import io.systole.scheduler.storage.StoragePaths;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -58,6 +60,18 @@ public final class StorageResources {
             return paths.providers(path, it -> names(it).toList()).stream()
                     .map(StoragePaths.Provider::resource)
                     .findFirst();
+        }
+
+        /// Returns the resources that provide a VM's files, and the copy of its state.
+        public List<String> resources(Definition definition) {
+            return Stream.concat(
+                            definition.uses().stream()
+                                    .map(HostUse::source)
+                                    .filter(it -> it.startsWith("/")),
+                            definition.stateCopy().map(StateCopy::directory).stream())
+                    .flatMap(it -> resource(it).stream())
+                    .distinct()
+                    .toList();
         }
 
         private String realPath(String path) {

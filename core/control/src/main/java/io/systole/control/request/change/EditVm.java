@@ -8,6 +8,7 @@ import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.facts.StorageNotes;
 import io.systole.control.guest.vm.VmResources;
 import io.systole.model.NameList;
 import io.systole.model.Policy;
@@ -18,6 +19,7 @@ import java.util.List;
 /// The request of `systole edit`, which adapts the resource of a VM to its new definition.
 ///
 /// @param storage the resources that provide the VM's new disks
+/// @param allStorage those that provide any of its files
 /// @param needsRestart false if the definition only adopts what the running guest already has
 /// @param remarks what happens to the files, as sentences
 /// @param pendingEdits the devices in which the running guest differs from the new definition until it is restarted
@@ -25,6 +27,7 @@ public record EditVm(
         String vm,
         Definition definition,
         List<String> storage,
+        List<String> allStorage,
         List<DefinitionNotes.PendingEdit> pendingEdits,
         boolean needsRestart,
         List<String> remarks)
@@ -52,6 +55,9 @@ public record EditVm(
                             .withPendingEdits(pendingEdits.stream())
                             .in(EditedDefinitions.withRestartNeeded(noted, vm, cluster.now()), vm);
         else noted = EditedDefinitions.withEditRecorded(noted, vm, cluster.now());
+        // A running guest keeps its former disks, and its host keeps the note current.
+        if (ActiveOnHost.hosts(noted, vm).isEmpty())
+            noted = StorageNotes.limitedTo(noted, vm, allStorage);
         return writer.withStorage(writer.resized(noted, vm, definition), vm, storage);
     }
 

@@ -237,6 +237,16 @@ final class DefinitionEdit {
                 vm.id(),
                 result.definition(),
                 List.copyOf(needs),
+                Stream.concat(
+                                storage
+                                        .resources(
+                                                vm.id(),
+                                                change.definition().uses(),
+                                                vm.home(),
+                                                /* isForced= */ true)
+                                        .stream(),
+                                result.storage().stream())
+                        .toList(),
                 pending,
                 change.needsRestart(),
                 remarks);

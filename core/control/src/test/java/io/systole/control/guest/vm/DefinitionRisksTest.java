@@ -2,15 +2,18 @@ package io.systole.control.guest.vm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.cib.document.Element;
 import io.systole.control.Documents;
 import io.systole.control.cluster.report.VmFinding.Kind;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.guest.definition.Definition;
 import io.systole.control.guest.definition.PathLocation;
+import io.systole.control.guest.migration.PrecheckResult.Found;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -93,5 +96,47 @@ class DefinitionRisksTest {
         String text = "name = 'db'\nmemory = 512\ndisk = ['%s']\n".formatted(disk);
         assertEquals(List.of(subject), found(Kind.NOT_CHECKED, text));
         assertEquals(List.of(), ((Definition) Definition.parse(Definition.Kind.XEN, text)).uses());
+    }
+
+    @Test
+    void storageThatHasOnlyTheUefiVariablesIsUsed() {
+        String text =
+                DOMAIN.formatted("")
+                        .replace(
+                                "<devices>",
+                                "<os><loader type='pflash'>/ovmf</loader><nvram>/srv/db.fd</nvram></os><devices>");
+        Element mount =
+                Element.of(
+                                "primitive",
+                                "id",
+                                "srv",
+                                "class",
+                                "ocf",
+                                "provider",
+                                "heartbeat",
+                                "type",
+                                "Filesystem")
+                        .adding(
+                                Element.of("instance_attributes", "id", "srv-parameters")
+                                        .adding(
+                                                Element.pair(
+                                                        "srv-directory", "directory", "/srv")));
+        Element document =
+                Documents.settled()
+                        .changingChild(
+                                "configuration",
+                                it -> it.changingChild("resources", all -> all.adding(mount)));
+        var storage =
+                new StorageResources(
+                                new Snapshot(document, Instant.EPOCH, _ -> Policy.CONTINUITY),
+                                new NodeName("kvm1"))
+                        .on(path -> new PathLocation(true, "ext4", List.of(path)));
+        assertEquals(
+                List.of(new Found("db", Kind.STORAGE_NOT_ORDERED, "srv")),
+                new DefinitionRisks(
+                                "db",
+                                (Definition) Definition.parse(Definition.Kind.of(text), text),
+                                storage)
+                        .ofRunning(_ -> false));
     }
 }
