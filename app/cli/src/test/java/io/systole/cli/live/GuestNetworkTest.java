@@ -387,4 +387,18 @@ class GuestNetworkTest extends SimulatedCommands {
         pass(120);
         assertEquals(0, migrations());
     }
+
+    /// With two hosts, silence counts only against the one on which the VM does not run.
+    @Test
+    void aVmThatHasJustLeftDoesNotReturnThroughTheSilence() {
+        start(2, /* isChecked= */ false, "500");
+        cluster.network().set(N1, Port.SILENT);
+        pass(30);
+        type("drain n1 --force --no-wait");
+        while (migrations() < VMS.size()) pass(1);
+        cluster.change(cluster.document(), Drain.end(cluster.document(), N1, cluster.now()));
+        pass(300);
+        assertAllOn(N2);
+        assertEquals(VMS.size(), migrations());
+    }
 }

@@ -28,6 +28,9 @@ class ServiceSimulationIT {
             }
         System.out.println(done + " transitions carried out: " + counts);
         assertEquals(List.of(), findings);
-        assertTrue(counts.containsKey("restarts"), counts::toString);
+        assertTrue(
+                counts.containsKey(
+                        ServiceWalk.ONLY_PORTS ? "VMs cut off by a migration" : "restarts"),
+                counts::toString);
     }
 }

@@ -39,6 +39,9 @@ import java.util.stream.IntStream;
 /// One simulated cluster with checked VMs, of which vm2 depends on vm1, in rounds of random faults. The judge goes by what the
 /// guests really do. Turn a finding into a case of `RegularCheckTest` or `GuestNetworkTest`.
 final class ServiceWalk {
+    /// Whether ports fail in each round, instead of in three of eight.
+    static final boolean ONLY_PORTS = Boolean.getBoolean("systole.services.ports");
+
     private final Random random;
     private final SimulatedCluster cluster;
     private final List<NodeName> hosts;
@@ -134,7 +137,7 @@ final class ServiceWalk {
     int run() {
         for (int round = 0; round < 6; round++) {
             recover();
-            if (round >= 3 && random.nextInt(4) > 0) failingPorts();
+            if (ONLY_PORTS || (round >= 3 && random.nextInt(4) > 0)) failingPorts();
             else if (random.nextInt(3) == 0) loneFailure();
             else turmoil();
         }
