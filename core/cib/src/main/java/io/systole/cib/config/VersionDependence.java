@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 /// @param resource the id of the resource, or of the block of defaults
 /// @param value the class or container engine, if that is the setting
 public record VersionDependence(String resource, Kind kind, String value) {
+    public static final List<String> DROPPED_CLASSES = List.of("nagios", "upstart");
+
     public enum Kind {
         DROPPED_CLASS,
         DROPPED_ENGINE,
@@ -36,7 +38,7 @@ public record VersionDependence(String resource, Kind kind, String value) {
         for (Element it : all) {
             String standard =
                     it.attribute("class", templates.getOrDefault(it.attribute("template", ""), ""));
-            if (it.is("primitive") && List.of("nagios", "upstart").contains(standard))
+            if (it.is("primitive") && DROPPED_CLASSES.contains(standard))
                 found.add(new VersionDependence(it.id(), Kind.DROPPED_CLASS, standard));
             if (it.is("bundle") && it.child("rkt").isPresent())
                 found.add(new VersionDependence(it.id(), Kind.DROPPED_ENGINE, "rkt"));

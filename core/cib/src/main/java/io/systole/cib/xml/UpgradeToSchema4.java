@@ -3,6 +3,7 @@ package io.systole.cib.xml;
 import static io.systole.cib.xml.TreeRewriter.each;
 import static io.systole.cib.xml.TreeRewriter.pairs;
 
+import io.systole.cib.config.VersionDependence;
 import io.systole.cib.document.Element;
 import io.systole.model.PacemakerVersion;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ final class UpgradeToSchema4 {
                     "crmd-integration-timeout", "join-integration-timeout",
                     "crmd-finalization-timeout", "join-finalization-timeout",
                     "crmd-transition-delay", "transition-delay");
-    private static final Set<String> REMOVED_CLASSES = Set.of("nagios", "upstart");
     private static final Set<String> REMOVED_META =
             Set.of("restart-type", "can_fail", "role_after_failure");
 
@@ -133,7 +133,7 @@ final class UpgradeToSchema4 {
 
     private boolean hasRemovedClass(Element element) {
         return !pacemaker.runsLegacyResources()
-                && REMOVED_CLASSES.contains(element.attribute("class", ""));
+                && VersionDependence.DROPPED_CLASSES.contains(element.attribute("class", ""));
     }
 
     /// Keeps the element name `master`, so that the reader still sees how the clone was written.
