@@ -1,6 +1,5 @@
 package io.systole.simulated;
 
-import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.DrbdReport;
 import io.systole.cib.xml.CibReader;
@@ -10,14 +9,16 @@ import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
-import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.storage.StorageUse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Injects the faults of storage into the simulated cluster: a mount that hangs, and a copy of DRBD that is behind or disconnected.
 public final class SimulatedStorage {
@@ -31,6 +32,13 @@ public final class SimulatedStorage {
     private record Cut(String resource, NodeName host, Instant until) {}
 
     private final List<Cut> cuts = new ArrayList<>();
+
+    /// By resource, the hosts whose VMs have written to it since its link was cut.
+    private final Map<String, Set<NodeName>> writers = new HashMap<>();
+
+    /// By VM, the storage on which its disks really lie.
+    private final Map<String, String> disks = new HashMap<>();
+
     private boolean isWatching;
     private final SimulatedCluster cluster;
     private final SimulatedTime time;
@@ -52,19 +60,18 @@ public final class SimulatedStorage {
                     it -> cluster.host(host).reportSoon(it, /* exitCode= */ Optional.empty()));
     }
 
-    /// Returns the storage, and the resources that are directly tied to it.
+    /// Puts the disks of a VM on this storage, whatever the constraints say.
+    public void putDisks(String vm, String storage) {
+        disks.put(vm, storage);
+    }
+
+    /// Returns the storage, the VMs whose disks were put there, and the resources that are directly tied to it.
     public List<String> frozenWith(String storage) {
-        Cib cib = CibReader.fromTree(cluster.document());
-        var graph = new DependencyGraph(cib);
-        List<StorageUse> uses = Scheduler.observe(cib, time.now()).storageUses();
+        var graph = new DependencyGraph(CibReader.fromTree(cluster.document()));
         return cluster.resources().all().stream()
                 .filter(it ->
                         it.equals(storage)
-                                || uses.stream()
-                                        .anyMatch(use ->
-                                                !use.isPresumed()
-                                                        && use.user().equals(it)
-                                                        && graph.overlap(use.storage(), storage))
+                                || (disks.containsKey(it) && graph.overlap(disks.get(it), storage))
                                 || (graph.localNeeds(it).contains(storage)
                                         && graph.path(it, storage, DependencyGraph.Effect.MAY_STOP)
                                                 .filter(path -> path.size() == 1)
@@ -106,6 +113,8 @@ public final class SimulatedStorage {
                 length,
                 () -> {
                     cuts.remove(cut);
+                    if (cuts.stream().noneMatch(it -> it.resource.equals(resource)))
+                        writers.remove(resource);
                     reportLinks();
                     if (cluster.running().runs(resource, host))
                         cluster.report(host, AgentAttributes.SCORE + resource, CURRENT);
@@ -120,28 +129,61 @@ public final class SimulatedStorage {
                                 && (it.host.equals(one) || it.host.equals(other)));
     }
 
+    /// Whether a VM on the host has written to the resource since its link was cut.
+    public boolean isAhead(String resource, NodeName host) {
+        return writers.getOrDefault(resource, Set.of()).contains(host);
+    }
+
     private void reportLinks() {
+        List<String> resources = cuts.stream().map(Cut::resource).distinct().toList();
+        resources.forEach(this::noteWriters);
         for (SimulatedHost host : cluster.hosts()) {
             if (!host.isUp() || !CibValues.isOnline(cluster.document(), host.name())) continue;
             String value =
                     DrbdReport.format(
-                            cuts.stream()
-                                    .filter(it -> it.host.equals(host.name()))
-                                    .map(it ->
-                                            new DrbdReport(
-                                                    drbdName(it.resource),
-                                                    DrbdReport.Disk.CURRENT,
-                                                    DrbdReport.Link.CONNECTING,
-                                                    DrbdReport.Fencing.NONE,
-                                                    List.of(),
-                                                    List.of()))
-                                    .distinct()
+                            resources.stream()
+                                    .flatMap(it -> report(it, host.name()).stream())
                                     .toList());
             if (!value.equals(
                     CibValues.transientAttribute(
                                     cluster.document(), host.name(), DrbdReport.ATTRIBUTE)
                             .orElse(""))) cluster.report(host.name(), DrbdReport.ATTRIBUTE, value);
         }
+    }
+
+    private void noteWriters(String resource) {
+        for (NodeName host : cluster.running().hosts(resource))
+            if (!isAhead(resource, host)
+                    && cluster.running().role(resource, host) == Role.PROMOTED
+                    && cluster.resources().vms().stream()
+                            .anyMatch(it ->
+                                    cluster.running().runs(it, host)
+                                            && frozenWith(resource).contains(it)))
+                writers.computeIfAbsent(resource, _ -> new HashSet<>()).add(host);
+    }
+
+    /// Returns empty for a host that reaches all copies.
+    private Optional<DrbdReport> report(String resource, NodeName host) {
+        List<NodeName> peers =
+                cluster.running().hosts(resource).stream().filter(it -> !it.equals(host)).toList();
+        List<String> lost =
+                peers.stream()
+                        .filter(it -> isCut(resource, host, it))
+                        .map(NodeName::value)
+                        .toList();
+        boolean isAlone = lost.size() == peers.size();
+        if (!isCut(resource, host, host)
+                && (lost.isEmpty() || !cluster.running().runs(resource, host)))
+            return Optional.empty();
+        return Optional.of(
+                new DrbdReport(
+                        drbdName(resource),
+                        DrbdReport.Disk.CURRENT,
+                        isAlone ? DrbdReport.Link.CONNECTING : DrbdReport.Link.CONNECTED,
+                        DrbdReport.Fencing.NONE,
+                        /* minors= */ List.of(),
+                        isAlone ? List.of() : lost,
+                        isAhead(resource, host)));
     }
 
     private String drbdName(String resource) {

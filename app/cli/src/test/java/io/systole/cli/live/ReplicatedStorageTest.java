@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.DrbdReport;
 import io.systole.cli.command.Failure;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
@@ -20,6 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Storage that is behind. The double of DRBD has the scores that `DrbdOnMachinesIT` finds with the real one.
 class ReplicatedStorageTest extends TextbookCommands {
@@ -125,6 +128,50 @@ class ReplicatedStorageTest extends TextbookCommands {
         assertTrue(cluster.migrations().containsKey("erp"));
         cluster.storage().disconnect("r0", N2, Duration.ofHours(1));
         pass(600);
+        assertEquals(Optional.of(N1), host("erp"));
+        assertNothingStopped();
+    }
+
+    @Test
+    void aCrashedVmWaitsForTheCopyThatItHasWritten() throws IOException {
+        startReported("gfs2-without-constraints");
+        cluster.storage().putDisks("erp", "r0");
+        cluster.storage().disconnect("r0", N2, Duration.ofMinutes(10));
+        pass(5);
+        change(it -> ResourceSettings.with(it, "erp", "migration-threshold", "1"));
+        cluster.resourceFaults().crash("erp");
+        pass(300);
+        assertEquals(Optional.empty(), host("erp"));
+        type("why erp");
+        assertReported("n1 has the only current data of r0");
+        pass(400);
+        assertEquals(Optional.of(N2), host("erp"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "connected none, DRBD's fencing is not set up for r0",
+        "connecting none, would start on old data",
+        "connecting unknown, may start on old data",
+        "connecting stonith, can't start"
+    })
+    void whatALossWouldCostDependsOnDrbdsFencing(String state, String expected) throws IOException {
+        startReported("gfs2-without-constraints");
+        cluster.report(N2, DrbdReport.ATTRIBUTE, "r0 current %s 0 -".formatted(state));
+        pass(5);
+        type("doctor");
+        assertReported(expected);
+    }
+
+    @Test
+    void aRefillSaysThatItWaitsForTheResync() throws IOException {
+        startReported("gfs2-without-constraints");
+        change(it -> ResourceSettings.with(it, "erp", "allow-migrate", "true"));
+        expect("drain n1", 0);
+        expect("undrain n1 --no-wait", 0);
+        while (!cluster.running().runs("r0", N1)) pass(1);
+        cluster.storage().resync("r0", N1, Duration.ofMinutes(10));
+        expect("undrain n1", 0, "The refill has to wait: n2 has the only current data of r0");
         assertEquals(Optional.of(N1), host("erp"));
         assertNothingStopped();
     }

@@ -10,19 +10,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The state of one DRBD resource on one host. `systoled` keeps those of its host in a transient attribute:
-/// `r0 current connected stonith 0,1 -|r1 behind connected resource 2 kvm3`.
+/// `r0 current connected stonith 0,1 -|r1 current connected resource 2 kvm3 ahead`.
 ///
 /// @param resource DRBD's name for it
 /// @param minors the numbers of its devices
 /// @param lostPeers the peers that it does not reach although it is connected to another
+/// @param isAhead whether it has writes that none of the peers it has lost has received
 public record DrbdReport(
         String resource,
         Disk disk,
         Link link,
         Fencing fencing,
         List<String> minors,
-        List<String> lostPeers) {
+        List<String> lostPeers,
+        boolean isAhead) {
     public static final String ATTRIBUTE = "#systole-drbd";
+    private static final String AHEAD = "ahead";
 
     /// The states of a volume, the worst last.
     public enum Disk {
@@ -67,13 +70,14 @@ public record DrbdReport(
         return reports.stream()
                 .map(it ->
                         String.join(
-                                " ",
-                                it.resource,
-                                word(it.disk),
-                                word(it.link),
-                                word(it.fencing),
-                                word(it.minors),
-                                word(it.lostPeers)))
+                                        " ",
+                                        it.resource,
+                                        word(it.disk),
+                                        word(it.link),
+                                        word(it.fencing),
+                                        word(it.minors),
+                                        word(it.lostPeers))
+                                + (it.isAhead ? " " + AHEAD : ""))
                 .collect(Collectors.joining("|"));
     }
 
@@ -102,7 +106,8 @@ public record DrbdReport(
                                 link.get(),
                                 constant(Fencing.values(), words[3]).orElse(Fencing.UNKNOWN),
                                 list(words[4]),
-                                list(words[5])));
+                                list(words[5]),
+                                words.length > 6 && words[6].equals(AHEAD)));
         }
         return reports;
     }

@@ -7,6 +7,7 @@ import io.systole.cib.config.ConstraintDefinition.OrderDefinition;
 import io.systole.cib.config.ConstraintDefinition.TicketDefinition;
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
+import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
@@ -163,14 +164,21 @@ public final class Constraints {
     }
 
     public StorageTies storage() {
-        if (storage == null) storage = new StorageTies(situation, graph.get(), this::isBanned);
+        if (storage == null)
+            storage =
+                    new StorageTies(
+                            situation,
+                            graph.get(),
+                            (resource, node) -> isBanned(resource, node, Role.PROMOTED));
         return storage;
     }
 
-    private boolean isBanned(Resource resource, Node node) {
+    /// Whether the location constraints keep the resource from having this role on the node.
+    public boolean isBanned(Resource resource, Node node, Role role) {
         List<Score> scores =
                 resource.lineage().stream()
                         .flatMap(it -> locations(it).stream())
+                        .filter(it -> it.appliesTo(role))
                         .flatMap(it -> it.nodeScores().stream())
                         .filter(it -> it.node() == node)
                         .map(Location.NodeScore::score)

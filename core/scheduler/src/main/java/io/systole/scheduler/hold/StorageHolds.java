@@ -22,7 +22,21 @@ import java.util.stream.Stream;
 
 /// Finds the standing holds and bans for storage that does not answer, and for the last current copy of replicated storage. None
 /// of them holds up the shutdown of a host.
-record StorageHolds(Situation situation, RunningResources running, Needs needs) {
+record StorageHolds(
+        Situation situation,
+        RunningResources running,
+        Needs needs,
+        List<Replication> replications) {
+    StorageHolds(Situation situation, RunningResources running, Needs needs) {
+        this(
+                situation,
+                running,
+                needs,
+                situation.inventory().policy().has(Behavior.KEEP_LAST_COPY)
+                        ? ReplicationFinder.find(situation, running::constraints)
+                        : List.of());
+    }
+
     List<Hold> holds() {
         var holds = new ArrayList<Hold>();
         for (StorageOutage outage : situation.storageOutages())
@@ -30,13 +44,13 @@ record StorageHolds(Situation situation, RunningResources running, Needs needs) 
                     .filter(this::mayStay)
                     .forEach(it ->
                             holds.add(running.hold(it, new HoldReason.AwaitsStorage(outage))));
-        if (situation.inventory().policy().has(Behavior.KEEP_LAST_COPY)) {
+        if (!replications.isEmpty()) {
             var drained =
                     situation.inventory().nodes().stream()
                             .filter(it -> situation.of(it).isDrained())
                             .map(Node::name)
                             .toList();
-            for (Replication it : ReplicationFinder.find(situation, running::constraints))
+            for (Replication it : replications)
                 if (it.dependsOn(drained)) holds.addAll(ofLastCopy(it));
         }
         return holds;
@@ -50,13 +64,12 @@ record StorageHolds(Situation situation, RunningResources running, Needs needs) 
                     affectedBy(outage).filter(it -> it.isUnique() && isDown(it)).toList())
                 for (Node node : situation.inventory().nodes())
                     bans.add(new Holds.Ban(user, node, new BanReason.AwaitsStorage(outage)));
-        if (situation.inventory().policy().has(Behavior.KEEP_LAST_COPY))
-            for (Replication it : ReplicationFinder.find(situation, running::constraints))
-                bans.addAll(fromStaleCopies(it));
+        for (Replication it : replications) bans.addAll(fromStaleCopies(it));
         return bans;
     }
 
-    /// Keeps the VMs from moving to a copy that is not current. One that has failed may read through a connected peer, and one that is down may start anywhere.
+    /// Keeps the VMs from moving to a copy that is not current. One that does not serve may read through a connected peer.
+    /// After a split brain no copy is known to be better, so one that is down may start on any.
     private List<Holds.Ban> fromStaleCopies(Replication replication) {
         var bans = new ArrayList<Holds.Ban>();
         for (Node node : situation.inventory().nodes()) {
@@ -65,7 +78,9 @@ record StorageHolds(Situation situation, RunningResources running, Needs needs) 
             for (String id : replication.vms()) {
                 var vm = (Primitive) situation.inventory().resource(id).orElseThrow();
                 var activity = situation.of(vm);
-                if ((situation.isServing(vm) || (copy.isOld() && !isDown(vm)))
+                if ((situation.isServing(vm)
+                                || copy == Replication.Copy.DISCONNECTED
+                                || (copy.isOld() && !isDown(vm)))
                         && !activity.active().contains(node)
                         && !activity.requiredNode().equals(Optional.of(node)))
                     bans.add(new Holds.Ban(vm, node, new BanReason.StaleCopy(replication)));

@@ -55,8 +55,10 @@ public final class ReplicationFinder {
     /// The hosts on which it is being started or stopped, and so is expected to lack its link.
     private final List<NodeName> changing = new ArrayList<>();
 
-    /// The hosts that write to it.
-    private final List<NodeName> writers = new ArrayList<>();
+    /// The hosts that have the latest writes, or else those that may write.
+    private final List<NodeName> writers;
+
+    private final long expectedCopies;
 
     /// Leaves out a resource that runs nowhere, or has no current copy.
     public static List<Replication> find(Situation situation, Supplier<Constraints> constraints) {
@@ -105,6 +107,9 @@ public final class ReplicationFinder {
         vms = constraints.storage().vmsOn(drbd);
         List<NodeName> users =
                 vms.stream().flatMap(it -> hostOf(it, situation).stream()).map(Node::name).toList();
+        expectedCopies = expectedCopies(situation, constraints);
+        var primaries = new ArrayList<NodeName>();
+        var ahead = new ArrayList<NodeName>();
         for (Primitive instance : clone.primitives())
             for (Node node :
                     instance.baseId().equals(name)
@@ -123,11 +128,25 @@ public final class ReplicationFinder {
                 DrbdReport report =
                         reportsOf.apply(node).get(parameters.getOrDefault("drbd_resource", name));
                 if (report != null) reports.put(node.name(), report);
-                if ((situation.of(instance).role() == Role.PROMOTED
-                                || (situation.of(instance).failed() && users.contains(node.name())))
-                        && !isFenced(node, constraints)) writers.add(node.name());
+                if (isFenced(node, constraints)) continue;
+                if (report != null && report.isAhead()) ahead.add(node.name());
+                if (situation.of(instance).role() == Role.PROMOTED
+                        || (situation.of(instance).failed() && users.contains(node.name())))
+                    primaries.add(node.name());
             }
-        if (!Collections.disjoint(writers, users)) writers.retainAll(users);
+        // A former primary that has crashed seems to be ahead, too. So a secondary counts last.
+        List<NodeName> written =
+                primaries.stream().filter(it -> users.contains(it) || ahead.contains(it)).toList();
+        writers = !written.isEmpty() ? written : !ahead.isEmpty() ? ahead : primaries;
+    }
+
+    /// `clone-max` often counts hosts that have no copy, such as a third one for the quorum.
+    private long expectedCopies(Situation situation, Constraints constraints) {
+        return Math.min(
+                clone.copies().max(),
+                situation.inventory().nodes().stream()
+                        .filter(it -> !constraints.isBanned(clone, it, Role.UNPROMOTED))
+                        .count());
     }
 
     private static Optional<Node> hostOf(Primitive vm, Situation situation) {
@@ -202,8 +221,7 @@ public final class ReplicationFinder {
         if (score == 0 && hidesSecondaries) return Optional.of(Copy.UNKNOWN);
         // The peer that it has lost may be a third one.
         if (score == alone && alone != levels.get(1))
-            return Optional.of(
-                    clone.copies().max() > scores.size() ? Copy.UNKNOWN : Copy.DISCONNECTED);
+            return Optional.of(expectedCopies > scores.size() ? Copy.UNKNOWN : Copy.DISCONNECTED);
         return Optional.of(Copy.BEHIND)
                 .filter(_ -> levels.contains(score) || (score != best - 1 && score != alone - 1));
     }

@@ -1,11 +1,8 @@
 package io.systole.host.driver;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.xml.XmlTreeReader;
 import io.systole.host.files.FileErrors;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +28,7 @@ record CpuMap(Path directory) {
     List<String> knownFeatures() throws IOException {
         Path file = directory.resolve("x86_features.xml");
         return FileErrors.exists(file)
-                ? named(parse(Files.readString(file), file.toString()), "require")
+                ? named(HostSystem.parseXml(Files.readString(file), file.toString()), "require")
                 : List.of();
     }
 
@@ -52,7 +49,9 @@ record CpuMap(Path directory) {
         Path file = directory.resolve("x86_" + name + ".xml");
         if (!FileErrors.exists(file)) return features;
         for (Element model :
-                parse(Files.readString(file), file.toString()).children("model").toList()) {
+                HostSystem.parseXml(Files.readString(file), file.toString())
+                        .children("model")
+                        .toList()) {
             for (Element base : model.children("model").toList())
                 features.addAll(ofModel(base.attribute("name", "")));
             for (Element it : model.children("feature").toList())
@@ -60,12 +59,5 @@ record CpuMap(Path directory) {
                     features.add(it.attribute("name", ""));
         }
         return features;
-    }
-
-    /// @param source how an error message calls the text
-    static Element parse(String xml, String source) throws IOException {
-        if (XmlTreeReader.parse(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)), "")
-                instanceof XmlTreeReader.Parsed.Tree(var root)) return root;
-        throw new IOException(source + " is not valid XML");
     }
 }

@@ -41,7 +41,11 @@ public final class DrbdReader {
         }
     }
 
-    private static final Pattern STATES = Pattern.compile("\\d+: cs:\\S+( ro:\\S+ ds:\\S+)?");
+    private static final Pattern STATES =
+            Pattern.compile("\\d+: cs:\\S+( ro:\\S+ ds:\\S+)?| oos:0");
+
+    private static final Pattern FENCING =
+            Pattern.compile("\\sfencing\\s+resource|\\squorum\\s+(majority|all|\\d)");
 
     private List<String> states = List.of();
     private List<DrbdReport> reports = List.of();
@@ -72,7 +76,7 @@ public final class DrbdReader {
                 host.run(
                                 "drbdsetup events2",
                                 LIMIT,
-                                List.of("drbdsetup", "events2", "--now", "all"))
+                                List.of("drbdsetup", "events2", "--now", "--statistics", "all"))
                         .lines()
                         .map(it -> new Entry(List.of(it.strip().split(" +"))))
                         .filter(it -> it.words.size() > 2 && it.value("name").matches("[\\w.+-]+"))
@@ -81,7 +85,21 @@ public final class DrbdReader {
                                         it -> it.value("name"), TreeMap::new, Collectors.toList()));
         if (isFresh || !fencing.keySet().containsAll(resources.keySet()))
             readFencing(resources.keySet());
+        if (isFresh && !resources.isEmpty()) compareWithKernel(resources);
         return resources.entrySet().stream().map(it -> report(it.getKey(), it.getValue())).toList();
+    }
+
+    /// A changed file takes effect only with `drbdadm adjust`. A resource that is still starting has no such setting yet.
+    private void compareWithKernel(Map<String, List<Entry>> resources) throws IOException {
+        String all = host.run("drbdsetup show", LIMIT, List.of("drbdsetup", "show", "all"));
+        for (String settings : all.split("(?m)^resource ")) {
+            String name = settings.split(" ", 2)[0].replace("\"", "");
+            DrbdReport report = report(name, resources.getOrDefault(name, List.of()));
+            if (report.disk() != Disk.CURRENT || report.link() != Link.CONNECTED) continue;
+            if (!FENCING.matcher(settings).find()) fencing.put(name, Fencing.NONE);
+            else if (report.fencing() == Fencing.STONITH && settings.contains("resource-only"))
+                fencing.put(name, Fencing.RESOURCE);
+        }
     }
 
     private DrbdReport report(String name, List<Entry> entries) {
@@ -120,7 +138,18 @@ public final class DrbdReader {
                 devices.stream().map(it -> it.value("minor")).toList(),
                 link == Link.CONNECTED
                         ? lost.stream().map(it -> it.value("conn-name")).toList()
-                        : List.of());
+                        : List.of(),
+                disk == Disk.CURRENT
+                        && !lost.isEmpty()
+                        && lost.stream().allMatch(it -> lacksWrites(it, entries)));
+    }
+
+    private static boolean lacksWrites(Entry connection, List<Entry> entries) {
+        return entries.stream()
+                .anyMatch(it ->
+                        it.is("peer-device")
+                                && it.value("conn-name").equals(connection.value("conn-name"))
+                                && it.value("out-of-sync").matches("[1-9]\\d*"));
     }
 
     private static Disk disk(Entry device) {
@@ -138,7 +167,7 @@ public final class DrbdReader {
         try {
             // The tool does not escape the commands of handlers.
             Element configuration =
-                    CpuMap.parse(
+                    HostSystem.parseXml(
                             host.run(
                                             "drbdadm dump-xml",
                                             LIMIT,

@@ -2,10 +2,14 @@ package io.systole.host.driver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.XmlTreeReader;
 import io.systole.host.files.FileErrors;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -160,5 +164,12 @@ record HostSystem(Programs programs, Path root) {
         return FileErrors.exists(
                 root.resolve("run/systemd/units/invocation:" + service + ".service"),
                 LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /// @param source how an error message calls the text
+    static Element parseXml(String xml, String source) throws IOException {
+        if (XmlTreeReader.parse(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)), "")
+                instanceof XmlTreeReader.Parsed.Tree(var root)) return root;
+        throw new IOException(source + " is not valid XML");
     }
 }

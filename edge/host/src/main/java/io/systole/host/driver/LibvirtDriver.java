@@ -80,13 +80,13 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
             if (!it.isInTransit())
                 domains.put(
                         it.xml().name(),
-                        CpuMap.parse(it.xml().text(), "the XML of " + it.xml().name()));
+                        HostSystem.parseXml(it.xml().text(), "the XML of " + it.xml().name()));
         return domains;
     }
 
     /// Runs a command of `virsh` that prints XML. libvirt refuses some of them on a read-only connection.
     Element describe(String command) throws IOException {
-        return CpuMap.parse(
+        return HostSystem.parseXml(
                 virsh(List.of("virsh"), command), "the answer of `virsh %s`".formatted(command));
     }
 

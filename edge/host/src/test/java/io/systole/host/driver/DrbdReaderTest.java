@@ -20,7 +20,7 @@ class DrbdReaderTest {
 exists resource name:db role:Primary suspended:no
 exists connection name:db peer-node-id:0 conn-name:peer connection:%s role:Unknown
 exists device name:db volume:0 minor:0 disk:%s
-exists peer-device name:db peer-node-id:0 conn-name:peer volume:0 replication:%s peer-disk:DUnknown resync-suspended:no
+exists peer-device name:db peer-node-id:0 conn-name:peer volume:0 replication:%s peer-disk:DUnknown resync-suspended:no received:0 sent:8192 out-of-sync:0 pending:0 unacked:0
 exists -
 """;
 
@@ -36,6 +36,19 @@ exists -
 </config>
 """;
 
+    private String kernel =
+"""
+resource db {
+    _this_host {
+        volume 0 {
+            disk {
+                fencing         \tresource-and-stonith;
+            }
+        }
+    }
+}
+""";
+
     @TempDir private Path root;
 
     private String read(String events) throws IOException {
@@ -47,7 +60,9 @@ exists -
                                                 events.isEmpty() ? 20 : 0,
                                                 command.contains("events2")
                                                         ? events
-                                                        : configuration,
+                                                        : command.contains("show")
+                                                                ? kernel
+                                                                : configuration,
                                                 ""),
                                 root)
                         .read(/* isFresh= */ true));
@@ -82,6 +97,24 @@ exists -
         assertEquals(
                 "db current connected " + expected + " 0 -",
                 read(EVENTS.formatted("Connected", "UpToDate", "Established")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', none", "fencing resource-only;, resource"})
+    void aFileThatWasNotAppliedIsNoFencing(String inEffect, String expected) throws IOException {
+        kernel = kernel.replaceAll("fencing.*", inEffect);
+        assertEquals(
+                "db current connected " + expected + " 0 -",
+                read(EVENTS.formatted("Connected", "UpToDate", "Established")));
+    }
+
+    @Test
+    void writesThatThePeerHasMissedAreReported() throws IOException {
+        assertEquals(
+                "db current connecting stonith 0 - ahead",
+                read(
+                        EVENTS.formatted("Connecting", "UpToDate", "Off")
+                                .replace("out-of-sync:0", "out-of-sync:4")));
     }
 
     @Test

@@ -131,6 +131,9 @@ class DrbdOnMachinesIT {
         setFencing("dont-care");
         cutLinkAndTryToDrain();
         untilScores("10000", "10000");
+        assertTrue(report(kvm1).endsWith(" ahead"), report(kvm1));
+        assertFalse(report(kvm2).endsWith(" ahead"), report(kvm2));
+        keepState("cut");
         assertTrue(
                 kvm1.attempt("systole doctor")
                         .output()
@@ -166,6 +169,12 @@ class DrbdOnMachinesIT {
         assertTrue(drain.output().contains(NOT_CONNECTED), drain.output());
     }
 
+    private static String report(Machine host) {
+        return host.run(
+                        "crm_attribute --quiet --type status --node $HOSTNAME --name '#systole-drbd' --query")
+                .strip();
+    }
+
     private static void setFencing(String policy) {
         cluster.onEachHost(it ->
                 it.run(
@@ -187,7 +196,7 @@ class DrbdOnMachinesIT {
     private static void keepState(String name) {
         cluster.onEachHost(it ->
                 it.run(
-                        "{ drbdsetup events2 --now all; drbdadm dump-xml all; } >/shared/drbd-%s-$HOSTNAME"
+                        "{ drbdsetup events2 --now --statistics all; drbdsetup show all; drbdadm dump-xml all; } >/shared/drbd-%s-$HOSTNAME"
                                 .formatted(name)));
     }
 

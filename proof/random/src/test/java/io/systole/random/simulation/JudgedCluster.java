@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// A simulated cluster under `continuity` in which each plan, each operation and each statement is judged. Every method throws
 /// a [Finding] at the first broken promise.
@@ -88,6 +89,7 @@ final class JudgedCluster {
                 new SimulatedCluster(
                         configuration,
                         SimulatedCluster.Setup.usual(pace).with(this::called).with(this::decide));
+        TrueStorage.in(configuration).forEach((vm, it) -> cluster.storage().putDisks(vm, it.id()));
         operations = new OperationJudge(layout, cluster.running(), health, this::broken);
         events = new EventJudge(cluster, health, this::broken);
         status = new StatusJudge(cluster, layout, health, this::pass, this::broken);
@@ -395,6 +397,7 @@ final class JudgedCluster {
         checks.called(call);
         power.called(call, host);
         if (call.is(Task.START)) {
+            disksOf(resource).forEach(it -> storage.starts(it, host, plannedAt));
             hardware.started(resource, host);
             health.unawaited.remove(resource);
             health.failedStops.remove(resource);
@@ -447,14 +450,19 @@ final class JudgedCluster {
     /// Judged by the input of the plan. A host that can't wait any longer may send a VM anywhere.
     private void checkTarget(String vm, NodeName source, NodeName target) {
         sizes.migrates(vm, source, target);
-        for (Layout.Disk it : layout.disks())
-            if (it.machine().equals(vm)
-                    && ResourceSettings.value(configuration, vm, "uses-storage").isEmpty())
-                storage.migrates(it, source, target, plannedAt);
+        disksOf(vm).forEach(it -> storage.migrates(it, source, target, plannedAt));
         boolean isUnfit = PublishedFacts.of(planned, target).contains(vm + " definition-missing ");
         boolean canWait = !health.unclean.contains(source) && !health.leaving.contains(source);
         if (isUnfit && canWait && !health.forced.contains(vm))
             broken("%s migrates to %s, which is unfit".formatted(vm, target));
+    }
+
+    private Stream<Layout.Disk> disksOf(String vm) {
+        return layout.disks().stream()
+                .filter(it ->
+                        it.machine().equals(vm)
+                                && ResourceSettings.value(configuration, vm, "uses-storage")
+                                        .isEmpty());
     }
 
     private static boolean isCrash(Fault fault) {

@@ -268,6 +268,7 @@ final class RandomSimulation {
                     one(secondaries),
                     length.toMillis());
             judged.apply(Kind.DRAIN, one(copies));
+            if (choices.nextInt(3) == 0) judged.apply(Kind.CRASH, one(layout.machines()));
             passWithEvent(length, choices);
         } else powerFailure(choices);
     }

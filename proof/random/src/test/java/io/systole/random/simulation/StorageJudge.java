@@ -1,5 +1,6 @@
 package io.systole.random.simulation;
 
+import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
@@ -166,6 +167,20 @@ final class StorageJudge {
             broken.accept(
                     "%s migrates to old data of %s on %s"
                             .formatted(disk.machine(), disk.resource(), target));
+    }
+
+    /// No VM starts on a copy that has missed writes, while the copy that has them is running.
+    void starts(Layout.Disk disk, NodeName host, Instant plannedAt) {
+        String resource = disk.resource();
+        if (!plannedAt.isAfter(staleSince) || cluster.storage().isAhead(resource, host)) return;
+        for (NodeName other : cluster.running().hosts(resource))
+            if (cluster.storage().isAhead(resource, other)
+                    && cluster.storage().isCut(resource, host, other)
+                    && !health.unclean.contains(other)
+                    && ActiveOnHost.hosts(cluster.document(), resource).contains(other))
+                broken.accept(
+                        "%s starts on old data of %s on %s"
+                                .formatted(disk.machine(), resource, host));
     }
 
     private void checkStop(Resync running, NodeName host) {

@@ -1,5 +1,6 @@
 package io.systole.control.assessment.risk;
 
+import io.systole.cib.status.DrbdReport;
 import io.systole.control.assessment.status.PlacedResource;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.DependencyGraph;
@@ -9,6 +10,7 @@ import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.scheduler.storage.Replication;
 import io.systole.scheduler.storage.StorageOutage;
+import io.systole.scheduler.storage.StoragePaths;
 import io.systole.simulator.remedy.RemedyFactory;
 import java.util.List;
 import java.util.stream.Stream;
@@ -81,7 +83,10 @@ sealed interface StorageRisk extends Risk {
         public Description describe(AssessedCluster cluster) {
             boolean isFenced =
                     !copies.reports().isEmpty()
-                            ? copies.unfenced().isEmpty()
+                            ? copies.reports().values().stream()
+                                            .noneMatch(it ->
+                                                    it.fencing() == DrbdReport.Fencing.UNKNOWN)
+                                    && copies.unfenced().isEmpty()
                             : CibValues.entries(cluster.document(), "constraints")
                                     .anyMatch(it ->
                                             it.id().startsWith(Replication.FENCE_CONSTRAINT)
@@ -92,6 +97,7 @@ sealed interface StorageRisk extends Risk {
             boolean mayBeOld =
                     !isFenced
                             && copies.copies().values().stream().anyMatch(Replication.Copy::isOld);
+            boolean isKnownUnfenced = copies.reports().isEmpty() || !copies.unfenced().isEmpty();
             String loss =
                     ". If %s is lost, %s %s"
                             .formatted(
@@ -99,12 +105,16 @@ sealed interface StorageRisk extends Risk {
                                     copies.vms().isEmpty()
                                             ? "what uses it"
                                             : NameList.and(copies.vms()),
-                                    mayBeOld ? "would start on old data" : "can't start");
+                                    !mayBeOld
+                                            ? "can't start"
+                                            : isKnownUnfenced
+                                                    ? "would start on old data"
+                                                    : "may start on old data");
             return new Description(
                     copies.describe()
                             + (copies.hosts(Replication.Copy.CURRENT).size() > 1 ? "" : loss),
                     copies.advice()
-                            + (mayBeOld
+                            + (mayBeOld && isKnownUnfenced
                                     ? " DRBD's fencing would prevent a start on old data: set it up."
                                     : ""));
         }
@@ -148,9 +158,7 @@ sealed interface StorageRisk extends Risk {
         private static boolean isNetworkMount(String id, AssessedCluster cluster) {
             return cluster.snapshot().cib().resources().primitives(id).stream()
                             .anyMatch(it -> it.agent().type().equals("Filesystem"))
-                    && cluster.parameters(id + ":0")
-                            .map(it -> it.getOrDefault("fstype", ""))
-                            .anyMatch(it -> it.matches("nfs4?|cifs|smb.*|glusterfs|ceph"));
+                    && cluster.parameters(id + ":0").anyMatch(StoragePaths::isNetworkMount);
         }
 
         @Override
