@@ -1,6 +1,7 @@
 package io.systole.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +9,9 @@ import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
+import io.systole.http.feed.ClusterFeed;
 import io.systole.model.NodeName;
+import io.systole.model.Policy;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -124,5 +127,20 @@ class EventsTest {
                         // So it should.
                     }
                 });
+    }
+
+    @Test
+    void theFirstClientAfterAQuietTimeGetsThePresentState() throws Exception {
+        var feed =
+                ClusterFeed.start(server.cluster, () -> server.now, _ -> Policy.CONTINUITY, "test");
+        try (feed) {
+            var random = new Random(1);
+            change(random);
+            // It goes to sleep after this update and a pause.
+            while (feed.seconds() == 0) Thread.sleep(10);
+            Thread.sleep(2100);
+            change(random);
+            assertSame(server.cluster.document(), feed.latest().document());
+        }
     }
 }

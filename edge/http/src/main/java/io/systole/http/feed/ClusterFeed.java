@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Keeps the state of a cluster current for the API, and publishes its changes as events. It works in a thread of its own, so
-/// that readers never wait for the scheduler.
+/// that readers don't wait for the scheduler. Only the first does after a time without any ([FeedDemand]).
 public final class ClusterFeed implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ClusterFeed.class.getName());
 
@@ -54,6 +54,7 @@ public final class ClusterFeed implements AutoCloseable {
     private final Function<Optional<Policy>, Policy> policy;
     private final String name;
     private final PendingCibs pendingCibs = new PendingCibs();
+    private final FeedDemand demand = new FeedDemand();
     private final EventLog events;
     private final DecisionWatch decisions;
     private final ClusterEventFinder eventFinder;
@@ -82,7 +83,10 @@ public final class ClusterFeed implements AutoCloseable {
         this.cluster = cluster;
         this.time = time;
         this.policy = policy;
-        cluster.watch(document -> pendingCibs.add(document, time.instant()));
+        cluster.watch(document -> {
+            pendingCibs.add(document, time.instant());
+            if (pendingCibs.isFilling()) demand.use();
+        });
         latest = LargeStackThread.call(() -> computeSnapshot(cluster.document()));
         newestCib = latest.document();
         events = new EventLog(latest.index());
@@ -107,6 +111,7 @@ public final class ClusterFeed implements AutoCloseable {
     }
 
     public FeedSnapshot latest() {
+        demand.awaitCurrent();
         return latest;
     }
 
@@ -117,11 +122,12 @@ public final class ClusterFeed implements AutoCloseable {
 
     /// Returns the latest status as JSON.
     public String json() {
-        return latest.json(time.instant());
+        return latest().json(time.instant());
     }
 
     /// @param lastId the id of the last event that the reader has got, from this host's server or from another host's
     public EventReader read(Optional<String> lastId) {
+        demand.use();
         return new EventReader(this, events, lastId);
     }
 
@@ -154,14 +160,17 @@ public final class ClusterFeed implements AutoCloseable {
 
     private void run() {
         try {
+            boolean hasSlept = false;
             while (true) {
-                List<Arrival> arrivals = pendingCibs.take(TICK);
-                if (arrivals.isEmpty() && !isOutdated(latest.view()) && !haveLeftoversChanged())
-                    publishProgress();
-                else {
-                    updateTime = update(arrivals);
-                    pauseAfter(updateTime);
-                }
+                List<Arrival> arrivals = pendingCibs.take(hasSlept ? Duration.ZERO : TICK);
+                boolean hasChanged =
+                        !arrivals.isEmpty() || isOutdated(latest.view()) || haveLeftoversChanged();
+                if (hasChanged) updateTime = update(arrivals);
+                else publishProgress();
+                demand.caughtUp();
+                if (hasChanged) pauseAfter(updateTime);
+                if (readers() > 0) demand.use();
+                hasSlept = hasChanged && demand.sleep();
             }
         } catch (InterruptedException closed) {
             // The feed was closed.

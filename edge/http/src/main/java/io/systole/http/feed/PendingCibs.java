@@ -25,6 +25,11 @@ final class PendingCibs {
         if (arrivals.size() > MOST) arrivals.poll();
     }
 
+    /// Whether so many are queued that the feed should take them, even without a client.
+    boolean isFilling() {
+        return arrivals.size() > MOST / 10;
+    }
+
     /// Removes and returns all queued CIBs. Waits for the first one until the timeout.
     List<Arrival> take(Duration timeout) throws InterruptedException {
         var taken = new ArrayList<Arrival>();
