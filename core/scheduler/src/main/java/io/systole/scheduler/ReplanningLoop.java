@@ -9,6 +9,8 @@ import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.hold.HoldPlanner;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.outage.Justification;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Hold;
@@ -108,11 +110,29 @@ final class ReplanningLoop {
             Holds others = plan.holds().without(holds.stream().map(Hold::resource).toList());
             Result waiting = runRounds(planning.apply(holdPlanner.withCompanions(others, holds)));
             if (waiting.plan().holds().inPlace().containsAll(holds)
-                    && waiting.plan().cost().isNoHigherThan(plan.cost(), mayDelayShutdown)
+                    && waiting.plan()
+                            .cost()
+                            .without(takeTheRoom(holds, plan.feasible(), waiting.plan().feasible()))
+                            .isNoHigherThan(plan.cost(), mayDelayShutdown)
                     && waiting.plan().urgent().includesBesideShutdowns(plan.urgent()))
                 return withMigrationsHeld(waiting, wanted, mayDelayShutdown);
         }
         return best;
+    }
+
+    /// Returns the resources that move, with consent, to a host whose room the held VMs leave free. That restart is no cost of the holds.
+    private static List<Primitive> takeTheRoom(
+            List<Hold> holds, ImpactAnalysis before, ImpactAnalysis after) {
+        var targets = holds.stream().map(it -> before.assignment().node(it.resource())).toList();
+        return after.interruptions().stream()
+                .filter(it ->
+                        it.justification() == Justification.CONSENTED
+                                && it.to().isPresent()
+                                && targets.contains(it.to())
+                                && !before.interrupts(it.resource())
+                                && before.assignment().isOn(it.resource(), it.from()))
+                .map(Interruption::resource)
+                .toList();
     }
 
     /// Plans the first candidate from these holds, then the alternatives, and returns the cheapest.

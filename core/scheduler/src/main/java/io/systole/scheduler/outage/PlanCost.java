@@ -85,6 +85,20 @@ public final class PlanCost {
         this.faultCounter = faults;
     }
 
+    private PlanCost(Loss[] losses, Supplier<PlanFaults> faults) {
+        this.losses = losses;
+        this.faultCounter = faults;
+    }
+
+    /// Returns this cost without the losses of these resources.
+    public PlanCost without(List<Primitive> resources) {
+        return new PlanCost(
+                Arrays.stream(losses)
+                        .filter(it -> !resources.contains(it.resource()))
+                        .toArray(Loss[]::new),
+                this::faults);
+    }
+
     private static boolean countsAsVm(Primitive resource) {
         return resource.isVm() || resource.isMigratable();
     }
