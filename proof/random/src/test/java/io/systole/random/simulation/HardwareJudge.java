@@ -93,6 +93,7 @@ final class HardwareJudge {
                         && !health.leaving.contains(source)
                         && !(isEmergency && isBound(vm))
                         && !mayRepairColocation(vm)
+                        && !isSeparatedByService(vm, source)
                         && layout.disks().stream()
                                 .noneMatch(it ->
                                         it.machine().equals(vm)
@@ -116,6 +117,16 @@ final class HardwareJudge {
         return layout.hasPartner(vm)
                 && health.everFailed.stream()
                         .anyMatch(it -> it.equals(vm) || layout.arePartners(it, vm));
+    }
+
+    /// A service that has failed on its arrival keeps the partners of its VM from following.
+    private boolean isSeparatedByService(String vm, NodeName source) {
+        return layout.machines().stream()
+                .filter(it ->
+                        !it.equals(vm)
+                                && layout.arePartners(it, vm)
+                                && !cluster.running().runs(it, source))
+                .anyMatch(it -> !cluster.services().isUp(it) || !cluster.services().isUp(vm));
     }
 
     private boolean hasReported(NodeName host, String attribute) {
