@@ -142,7 +142,7 @@ final class Tables {
                             assessment.why    | cluster.report cluster.view
                             assessment.status | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow .
                             assessment.risk   | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow cluster.load guest.definition . guest.migration guest.facts assessment.status
-                            request.change    | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow guest.definition guest.migration guest.vm assessment.why assessment.risk
+                            request.change    | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow guest.definition guest.migration guest.facts guest.vm assessment.why assessment.risk
                             request.plan      | cluster.edit cluster.view cluster.workflow request.change
                             request.execution | cluster.quorum cluster.edit cluster.report cluster.view cluster.workflow . past.history assessment.risk request.change request.plan
                             request.lifecycle | cluster.edit cluster.report cluster.view guest.definition . guest.migration guest.vm past.history request.change request.execution
