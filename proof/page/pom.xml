@@ -16,8 +16,9 @@
   <description>Tests of the web page: its types, its colours, its logic, and the page itself in a browser.</description>
 
   <properties>
-    <!-- Playwright works on one thread. -->
-    <tests.parallel>false</tests.parallel>
+    <!-- Each class has its own browser, and waits for the simulated cluster much of the time. -->
+    <tests.threads>2</tests.threads>
+    <tests.executor>worker_thread_pool</tests.executor>
   </properties>
 
   <dependencies>
@@ -56,10 +57,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- Playwright works on one thread, and the tests wait for the simulated cluster much of the time. -->
-          <forkCount>2</forkCount>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -18,13 +19,14 @@ import org.junit.jupiter.api.BeforeEach;
 
 /// A test that uses the page as a person does.
 abstract class BrowserFixture {
-    private static Chromium chromium;
+    /// Playwright works on one thread, and so does each class.
+    private static final ThreadLocal<Chromium> CHROMIUM = new ThreadLocal<>();
 
     private final List<String> errors = new CopyOnWriteArrayList<>();
 
     @BeforeAll
     static void startBrowser() {
-        if (Chromium.program().isPresent()) chromium = Chromium.start();
+        if (Chromium.program().isPresent()) CHROMIUM.set(Chromium.start());
     }
 
     /// For each test, because Failsafe does not report a class that is aborted before its first test.
@@ -35,7 +37,8 @@ abstract class BrowserFixture {
 
     @AfterAll
     static void closeBrowser() {
-        if (chromium != null) chromium.close();
+        Optional.ofNullable(CHROMIUM.get()).ifPresent(Chromium::close);
+        CHROMIUM.remove();
     }
 
     @AfterEach
@@ -44,7 +47,7 @@ abstract class BrowserFixture {
     }
 
     Page open() {
-        return chromium.open(errors);
+        return CHROMIUM.get().open(errors);
     }
 
     Page open(SimulatedServer simulation) {
