@@ -112,7 +112,9 @@ final class ReplanningLoop {
             if (waiting.plan().holds().inPlace().containsAll(holds)
                     && waiting.plan()
                             .cost()
-                            .without(takeTheRoom(holds, plan.feasible(), waiting.plan().feasible()))
+                            .without(
+                                    notOwedToHolds(
+                                            holds, plan.feasible(), waiting.plan().feasible()))
                             .isNoHigherThan(plan.cost(), mayDelayShutdown)
                     && waiting.plan().urgent().includesBesideShutdowns(plan.urgent()))
                 return withMigrationsHeld(waiting, wanted, mayDelayShutdown);
@@ -120,17 +122,20 @@ final class ReplanningLoop {
         return best;
     }
 
-    /// Returns the resources that move, with consent, to a host whose room the held VMs leave free. That restart is no cost of the holds.
-    private static List<Primitive> takeTheRoom(
+    /// Returns the resources whose new interruption, with consent, is no cost of the holds: they move to a host whose room the held VMs
+    /// leave free, or they are instances that had to stop for a shutdown anyway.
+    private static List<Primitive> notOwedToHolds(
             List<Hold> holds, ImpactAnalysis before, ImpactAnalysis after) {
         var targets = holds.stream().map(it -> before.assignment().node(it.resource())).toList();
         return after.interruptions().stream()
                 .filter(it ->
                         it.justification() == Justification.CONSENTED
-                                && it.to().isPresent()
-                                && targets.contains(it.to())
-                                && !before.interrupts(it.resource())
-                                && before.assignment().isOn(it.resource(), it.from()))
+                                && !before.interrupts(it.resource()))
+                .filter(it ->
+                        before.assignment().isOn(it.resource(), it.from())
+                                ? it.to().isPresent() && targets.contains(it.to())
+                                : !it.resource().isUnique()
+                                        && after.situation().of(it.from()).shuttingDown())
                 .map(Interruption::resource)
                 .toList();
     }
