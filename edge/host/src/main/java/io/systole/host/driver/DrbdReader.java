@@ -90,8 +90,15 @@ public final class DrbdReader {
     }
 
     /// A changed file takes effect only with `drbdadm adjust`. A resource that is still starting has no such setting yet.
-    private void compareWithKernel(Map<String, List<Entry>> resources) throws IOException {
-        String all = host.run("drbdsetup show", LIMIT, List.of("drbdsetup", "show", "all"));
+    private void compareWithKernel(Map<String, List<Entry>> resources) {
+        String all;
+        try {
+            all = host.run("drbdsetup show", LIMIT, List.of("drbdsetup", "show", "all"));
+        } catch (IOException unreadable) {
+            // The states must still be reported.
+            fencing.replaceAll((_, it) -> it == Fencing.NONE ? it : Fencing.UNKNOWN);
+            return;
+        }
         for (String settings : all.split("(?m)^resource ")) {
             String name = settings.split(" ", 2)[0].replace("\"", "");
             DrbdReport report = report(name, resources.getOrDefault(name, List.of()));

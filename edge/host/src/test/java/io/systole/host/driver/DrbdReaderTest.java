@@ -57,7 +57,11 @@ resource db {
                 new DrbdReader(
                                 (_, command) ->
                                         new Programs.Result(
-                                                events.isEmpty() ? 20 : 0,
+                                                events.isEmpty()
+                                                                || (command.contains("show")
+                                                                        && kernel.isEmpty())
+                                                        ? 20
+                                                        : 0,
                                                 command.contains("events2")
                                                         ? events
                                                         : command.contains("show")
@@ -106,6 +110,14 @@ resource db {
         assertEquals(
                 "db current connected " + expected + " 0 -",
                 read(EVENTS.formatted("Connected", "UpToDate", "Established")));
+    }
+
+    @Test
+    void aLostLinkIsReportedEvenIfTheSettingsCannotBeRead() throws IOException {
+        kernel = "";
+        assertEquals(
+                "db current connecting unknown 0 -",
+                read(EVENTS.formatted("Connecting", "UpToDate", "Off")));
     }
 
     @Test
