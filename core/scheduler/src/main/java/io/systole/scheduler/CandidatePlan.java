@@ -1,24 +1,19 @@
 package io.systole.scheduler;
 
 import io.systole.model.Behavior;
-import io.systole.model.Task;
 import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.ImpactAnalysis;
-import io.systole.scheduler.outage.Interruption;
-import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.outage.PlanCost;
 import io.systole.scheduler.outage.PlanFaults;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
-import io.systole.scheduler.plan.PlanPaths;
-import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.recovery.AwaitedStorage;
+import io.systole.scheduler.recovery.Deferral;
 import io.systole.scheduler.recovery.PostponedRecoveries;
 import io.systole.scheduler.recovery.UrgentActions;
 import io.systole.scheduler.verification.PlanVerifier;
 import java.util.LinkedHashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The plan that one scheduling round has produced, with the cost by which [ReplanningLoop] compares it to others.
@@ -56,28 +51,15 @@ final class CandidatePlan {
         if (!situation.inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS)) return analysis;
         var omitted = new LinkedHashSet<>(analysis.stuckActions());
         omitted.addAll(AwaitedStorage.of(situation, analysis.constraints().all(), analysis.plan()));
-        omitted.addAll(restartsWithoutBoot(omitted));
         omitted.addAll(
                 PostponedRecoveries.of(
                         situation,
                         analysis.constraints().all(),
                         analysis.plan(),
                         analysis::isRedefined));
-        return omitted.isEmpty() ? analysis : analysis.without(omitted);
-    }
-
-    /// Returns the stops of the dependants whose dependency's start is stuck, with all that waits for them. They could not start again.
-    private Set<PlannedAction> restartsWithoutBoot(Set<PlannedAction> stuck) {
-        var stops = new LinkedHashSet<PlannedAction>();
-        for (Interruption it : analysis.interruptions())
-            if (it.cause().kind() == InterruptionCause.DEPENDENCY_STARTS
-                    && !analysis.situation().isDownOrLosesNode(it.resource())
-                    && analysis.chosen(it.cause().root()).stream()
-                            .anyMatch(boot -> boot.is(Task.START) && stuck.contains(boot)))
-                analysis.chosen(it.resource()).stream()
-                        .filter(own -> own.is(Task.STOP))
-                        .forEach(stops::add);
-        return stops.isEmpty() ? stops : new PlanPaths(analysis.plan()).withSuccessors(stops);
+        return omitted.isEmpty()
+                ? analysis
+                : analysis.without(Deferral.of(omitted, analysis.plan(), analysis));
     }
 
     /// Returns the plan's urgent actions, such as fencing and recoveries, which voluntary migrations should not delay.

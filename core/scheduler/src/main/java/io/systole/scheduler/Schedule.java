@@ -17,14 +17,12 @@ import io.systole.scheduler.need.PostponedBoots;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.ImpactReport;
-import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.plan.ActionPlan;
-import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
-import io.systole.scheduler.precedence.DisplacedStops;
+import io.systole.scheduler.recovery.Deferral;
 import io.systole.scheduler.recovery.DeferredActions;
 import io.systole.scheduler.service.BootWait;
 import io.systole.scheduler.service.ServiceWait;
@@ -116,24 +114,7 @@ public final class Schedule {
                 starts.stream()
                         .filter(it -> it.primitive().filter(postponed::contains).isPresent())
                         .toList();
-        if (boots.isEmpty()) return Set.of();
-        var waiting = new ArrayList<>(boots);
-        waiting.addAll(new DisplacedStops(whole, analysis::isDisplaced).before(boots));
-        var paths = new PlanPaths(whole);
-        waiting.addAll(stopsForBoots(paths.withSuccessors(waiting)));
-        return paths.withSuccessors(waiting);
-    }
-
-    /// Returns the stops of the resources that restart only for the boot of a dependency, if their start is left out.
-    private List<PlannedAction> stopsForBoots(Set<PlannedAction> leftOut) {
-        return analysis.interruptions().stream()
-                .filter(it -> it.cause().kind() == InterruptionCause.DEPENDENCY_STARTS)
-                .map(it -> analysis.chosen(it.resource()))
-                .filter(actions ->
-                        actions.stream().anyMatch(it -> it.is(Task.START) && leftOut.contains(it)))
-                .flatMap(List::stream)
-                .filter(it -> it.is(Task.STOP) && !it.cleansUp())
-                .toList();
+        return Deferral.of(boots, whole, analysis);
     }
 
     /// Returns the transition graph. It is built on first use, because some callers only want to know what would change.
@@ -184,7 +165,7 @@ public final class Schedule {
     }
 
     private DeferredActions deferred() {
-        if (deferred == null) deferred = new DeferredActions(plan, situation);
+        if (deferred == null) deferred = new DeferredActions(plan, analysis);
         return deferred;
     }
 

@@ -37,10 +37,10 @@ import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
-import io.systole.scheduler.precedence.DisplacedStops;
 import io.systole.scheduler.precedence.MigrationPriority;
 import io.systole.scheduler.precedence.PromotableStopsLast;
 import io.systole.scheduler.precedence.ReplicasInTurn;
+import io.systole.scheduler.precedence.RoomOrders;
 import io.systole.scheduler.precedence.UnmountsFirst;
 import io.systole.scheduler.preference.Preferences;
 import io.systole.scheduler.probe.ProbeScope;
@@ -215,7 +215,9 @@ public final class Scheduler {
         ActionPlan plan = due;
         // A resource that gives way to a recovery stops only once that recovery is certain.
         if (input.policy().has(Behavior.HOLD_WITHOUT_CONSENT))
-            plan = new DisplacedStops(plan, analysis::isDisplaced).afterFencingAndProbes(situation);
+            plan =
+                    new RoomOrders(situation, analysis::isDisplaced, analysis::arrivalsOn)
+                            .addedTo(plan);
         // A lost ticket may be the cause of a demotion, which then must not wait.
         if (input.policy().has(Behavior.STOP_PROMOTABLE_LAST)
                 && constraints.ticketEffects().isEmpty())

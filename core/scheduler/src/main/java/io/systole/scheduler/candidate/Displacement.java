@@ -244,7 +244,10 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                         .ifPresent(place -> moves.add(new DirectedMove(it, place, purpose)));
         return review.holds()
                 .without(others)
-                .withoutBans(it -> it.resource() == resource && isForUnusedRoom(it))
+                .withoutBans(it ->
+                        isForUnusedRoom(it)
+                                && (it.resource() == resource
+                                        || neededBy(it.resource(), review).contains(resource)))
                 .with(moves, /* moreBans= */ List.of());
     }
 }

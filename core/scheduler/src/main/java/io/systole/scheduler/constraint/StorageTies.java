@@ -110,6 +110,23 @@ public final class StorageTies {
         return found.stream().filter(it -> it.isVm() && it.isUnique()).toList();
     }
 
+    /// A host that lacks the storage of a VM.
+    public record Unserved(Primitive vm, Node host, Primitive storage) {}
+
+    /// Returns the hosts to which a VM must not move, although it gets no constraints because it runs without its storage.
+    public List<Unserved> unserved() {
+        var found = new ArrayList<Unserved>();
+        for (Use it : uses)
+            if (it.user.isVm() && it.user.isUnique() && !it.isPresumed() && runsWithout(it))
+                for (Node host : situation.inventory().nodes())
+                    if (!isContradicted(it)
+                            && !isColocated(it)
+                            && !mayServe(it, host)
+                            && !situation.of(it.user).active().contains(host))
+                        found.add(new Unserved(it.user, host, it.storage));
+        return found;
+    }
+
     private boolean startsAfter(Use it, Predicate<TieGraph.Tie> which) {
         return graph.startsAfter(it.user, it.storage, it.isPromoted(), which);
     }

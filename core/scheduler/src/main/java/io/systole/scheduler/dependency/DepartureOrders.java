@@ -72,6 +72,14 @@ record DepartureOrders(
         // No single instances can be picked out, so the whole supplier waits.
         if (servedBy == ServedBy.ALL || (servedBy == ServedBy.NOTHING && usedNow.isEmpty())) {
             orders.add(dependant, supplier, flags);
+            // The stop of a clone that is blocked elsewhere would not pass that order on.
+            for (Primitive server : usedNow)
+                if (supplier.resource() instanceof Clone && situation.of(server).failed())
+                    orders.add(
+                            dependant,
+                            new Event(server, supplier.task()),
+                            OrderFlag.PLAIN,
+                            OrderFlag.YIELDS);
             return;
         }
         var usedOnTarget =

@@ -86,7 +86,7 @@ final class DecidedPlan {
     }
 
     DeferredActions deferred() {
-        if (deferred == null) deferred = new DeferredActions(plan, situation);
+        if (deferred == null) deferred = new DeferredActions(plan, analysis);
         return deferred;
     }
 

@@ -75,7 +75,7 @@ record DeadlockResolver(
         return !situation.isOnLeavingNode(resource);
     }
 
-    /// Directs the first member that has a temporary target there. If none has one, holds one member.
+    /// Directs a member to a temporary target. If none has one, holds one member.
     private Optional<? extends FixedPlacement> moveOrHold(List<Primitive> members) {
         var free = members.stream().filter(this::canBeFixed).toList();
         // No member can get a new fixed placement. If an earlier round has directed one elsewhere,
@@ -83,7 +83,7 @@ record DeadlockResolver(
         if (free.isEmpty())
             return holdOne(
                     members.stream().filter(holds::isDirected).filter(running::canBeHeld).toList());
-        var move = free.stream().flatMap(it -> temporaryTargets.of(it).stream()).findFirst();
+        var move = temporaryTargets.bestOf(free);
         return move.isPresent() ? move : holdOne(free);
     }
 

@@ -174,7 +174,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
     }
 
     /// Whether the resource is in no collective, has no fixed placement yet, and has no mandatory colocation except with
-    /// clones. For a running resource these must be able to run on every node.
+    /// clones. For a running resource these must be able to run on every node. One that is down may also join a partner that stays.
     private boolean isFreeToMove(Primitive resource) {
         if (resource.parent().isPresent()) return false;
         if (review.assignment().holds().of(resource).isPresent() || nodes.isRelocated(resource))
@@ -184,7 +184,14 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
             if (colocation.score().isInfinity()
                     && !(isDown
                             ? colocation.primary() instanceof Clone
+                                    || staysInPlace(colocation.primary())
                             : isEverywhere(colocation.primary()))) return false;
         return true;
+    }
+
+    private boolean staysInPlace(Resource partner) {
+        return partner instanceof Primitive it
+                && review.running().canBeHeld(it)
+                && review.assignment().isOn(it, review.running().node(it));
     }
 }

@@ -4,7 +4,6 @@ import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.Interruption;
-import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.outage.Justification;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
@@ -12,6 +11,7 @@ import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.replanning.PlanRestrictions;
 import io.systole.scheduler.replanning.PlanReview;
 import java.util.Optional;
+import java.util.Set;
 
 /// Prevents interruptions that no setting allows. If web would stop because db moves, holds db, the root of the cause. If the
 /// root can't be held, or that would not help, holds web itself.
@@ -40,15 +40,21 @@ record StopWithoutConsent(PlanReview review) implements HoldRule {
         return Optional.of(PlanRestrictions.by(review.running().hold(root, reason)));
     }
 
-    /// Whether this round makes the root keep running, which may be enough to spare the resource.
+    /// Whether this round makes the root keep running, or a dependency that would serve the target. That may spare the resource.
     private boolean isRootHeldFirst(Interruption interruption) {
-        Primitive root = interruption.cause().root();
-        return interruption.cause().kind() == InterruptionCause.REARRANGED
-                && root != interruption.resource()
+        Primitive resource = interruption.resource();
+        Set<Primitive> firsts =
+                switch (interruption.cause().kind()) {
+                    case REARRANGED -> Set.of(interruption.cause().root());
+                    case TARGET_UNSERVED -> review.constraints().dependencies(resource);
+                    default -> Set.of();
+                };
+        return !firsts.isEmpty()
                 && review.analysis().interruptions().stream()
                         .anyMatch(it ->
-                                it.resource() == root
-                                        && it.cause().root() == root
+                                it.resource() != resource
+                                        && firsts.contains(it.resource())
+                                        && it.cause().root() == it.resource()
                                         && it.justification() == Justification.UNASKED
                                         && hold(it, /* rootMoves= */ false).isPresent());
     }

@@ -2,6 +2,7 @@ package io.systole.scheduler.hold;
 
 import io.systole.model.Behavior;
 import io.systole.model.NodeName;
+import io.systole.scheduler.constraint.StorageTies;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.need.Needs;
@@ -65,6 +66,15 @@ record StorageHolds(
                 for (Node node : situation.inventory().nodes())
                     bans.add(new Holds.Ban(user, node, new BanReason.AwaitsStorage(outage)));
         for (Replication it : replications) bans.addAll(fromStaleCopies(it));
+        if (situation.inventory().policy().has(Behavior.TIE_TO_STORAGE)
+                && StorageTies.mayExistIn(situation.inventory()))
+            for (var it : running.constraints().storage().unserved())
+                if (!running.settlesMigration(it.vm()))
+                    bans.add(
+                            new Holds.Ban(
+                                    it.vm(),
+                                    it.host(),
+                                    new BanReason.InstanceNotReady(it.storage())));
         return bans;
     }
 

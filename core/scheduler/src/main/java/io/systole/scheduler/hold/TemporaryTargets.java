@@ -7,13 +7,27 @@ import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.replanning.AvailableNodes;
 import io.systole.scheduler.replanning.PlanReview;
+import java.util.List;
 import java.util.Optional;
 
 /// Finds a third node on which a VM can wait until its target is free. That frees the VM's current node for other resources.
 ///
 /// The VM must migrate live and have no mandatory colocation. A node is never chosen if it has a resource that the VM must avoid.
 record TemporaryTargets(PlanReview review, AvailableNodes nodes) {
-    Optional<DirectedMove> of(Primitive resource) {
+    /// Prefers a resource that can stay on the third node, because that suits it as well as its target. Another might be sent
+    /// on again and again, while those in its way choose the node that it has just reached.
+    Optional<DirectedMove> bestOf(List<Primitive> resources) {
+        var moves = resources.stream().flatMap(it -> of(it).stream()).toList();
+        return moves.stream().filter(this::isFinal).findFirst().or(moves.stream()::findFirst);
+    }
+
+    private boolean isFinal(DirectedMove move) {
+        var scores = review.assignment().scores(move.resource());
+        return scores.of(move.node())
+                .equals(scores.of(review.assignment().node(move.resource()).orElseThrow()));
+    }
+
+    private Optional<DirectedMove> of(Primitive resource) {
         var plan = review.analysis().plan();
         // A resumed migration has left its source already, so its target can't be changed.
         if (!(plan.moves().get(resource.index()) instanceof MoveKind.Live move) || move.resumed())

@@ -9,6 +9,7 @@ import static io.systole.model.Task.START;
 import static io.systole.model.Task.STOP;
 import static io.systole.model.Task.STOPPED;
 
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.TaskName;
 import io.systole.scheduler.constraint.Constraints;
@@ -30,6 +31,7 @@ import io.systole.scheduler.planning.FencingRequests;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -156,10 +158,13 @@ public final class LifecycleOrders {
 
     /// Resources that leave a node free its capacity before others start there.
     private void addCapacityOrders(Primitive resource) {
-        for (Node node : situation.of(resource).active()) {
-            draft.order(end(resource, STOP), ActionOrder.side(capacityFreed(node)), CAPACITY);
-        }
         Node target = assignment.node(resource).orElse(null);
+        List<Node> active = situation.of(resource).active();
+        // A restart in place frees nothing, but under `pacemaker` the others wait for it, too.
+        if (!active.equals(assignment.node(resource).stream().toList())
+                || !situation.inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS))
+            for (Node node : active)
+                draft.order(end(resource, STOP), ActionOrder.side(capacityFreed(node)), CAPACITY);
         // The initial nodes are all those that the placement has considered for the resource.
         for (Node node : assignment.initialNodes(resource)) {
             // Create the pseudo-action even where nothing arrives: Pacemaker numbers one for each

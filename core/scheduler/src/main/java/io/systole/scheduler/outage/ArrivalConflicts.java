@@ -13,48 +13,34 @@ import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// Finds the starts and migrations that bring a resource to a node too early, before other resources have left that node. A
 /// migrating VM needs capacity on both nodes, and resources that must not run together must not meet on the way either.
 public final class ArrivalConflicts {
+    private final ImpactAnalysis analysis;
     private final Situation situation;
     private final ActionPlan plan;
     private final PlanPaths paths;
     private final Constraints constraints;
     private final boolean usesUtilization;
-    private final Map<Node, List<PlannedAction>> arrivals = new HashMap<>();
 
     public ArrivalConflicts(ImpactAnalysis analysis) {
+        this.analysis = analysis;
         this.situation = analysis.situation();
         this.plan = analysis.plan();
         this.paths = new PlanPaths(plan);
         this.constraints = analysis.constraints().all();
         this.usesUtilization = situation.inventory().options().countsCapacity();
-        for (PlannedAction action : plan.chosen())
-            target(action)
-                    .ifPresent(node ->
-                            arrivals.computeIfAbsent(node, _ -> new ArrayList<>(2)).add(action));
-    }
-
-    /// The node to which an action brings its resource.
-    private Optional<Node> target(PlannedAction action) {
-        if (action.primitive().isEmpty() || action.isPseudo()) return Optional.empty();
-        if (action.is(Task.START)) return action.node();
-        return action.is(Task.MIGRATE_TO)
-                ? situation.inventory().node(action.meta().getOrDefault("migrate_target", ""))
-                : Optional.empty();
     }
 
     public List<Deadlock.Conflict> find() {
         var conflicts = new ArrayList<Deadlock.Conflict>();
         for (PlannedAction action : plan.chosen()) {
-            var node = target(action);
+            var node = analysis.effects.target(action);
             if (node.isEmpty()) continue;
             var conflicting = conflicting(action, node.get());
             if (!conflicting.isEmpty())
@@ -106,7 +92,7 @@ public final class ArrivalConflicts {
             boolean gone = leaving.containsKey(resident) && !late.contains(resident);
             if (!gone && there.add(resident)) free = free.minus(Utilization.neededBy(resident));
         }
-        for (PlannedAction action : arrivals.getOrDefault(node, List.of())) {
+        for (PlannedAction action : analysis.arrivalsOn(node)) {
             Primitive other = action.primitive().orElseThrow();
             if (other != arriving && later.contains(action)) continue;
             if (there.add(other)) free = free.minus(Utilization.neededBy(other));

@@ -32,7 +32,7 @@ public final class ImpactAnalysis {
     private final Situation situation;
 
     /// Reports which resources the plan interrupts, and which it migrates live (`effects.live`).
-    private final PlanEffects effects;
+    final PlanEffects effects;
 
     private final List<Interruption> interruptions = new ArrayList<>();
     private final ConstraintIndex constraintIndex;
@@ -83,6 +83,11 @@ public final class ImpactAnalysis {
     public ImpactAnalysis without(Set<PlannedAction> actions) {
         return new ImpactAnalysis(
                 situation, constraintIndex.all(), drift, assignment, plan.without(actions));
+    }
+
+    /// Returns the starts and migrations that bring a resource to the node.
+    public List<PlannedAction> arrivalsOn(Node node) {
+        return effects.arrivals.getOrDefault(node, List.of());
     }
 
     /// Whether the resource's interruption doesn't matter. That is so for a fence device, because the cluster can use it from any

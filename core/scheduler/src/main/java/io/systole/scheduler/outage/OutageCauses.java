@@ -157,13 +157,15 @@ final class OutageCauses {
                 .findFirst();
     }
 
-    /// Whether the resource has been using the next link of the chain, a dependency that can't start, on its current node.
+    /// Whether the resource has been using the next link of the chain, a dependency that can't start, on its current node. One that
+    /// keeps running all the same, as an unmanaged one does, is not lost.
     ///
     /// Only a resource that can migrate, such as a VM, is believed to run without a dependency that is down. Of a clone,
     /// the instance on the resource's node counts; if the resource moves away, only a failed instance there does.
     private boolean hasBeenUsed(Primitive resource, Cause cause) {
         Primitive next = cause.chain().get(1);
         var here = situation.currentNode(resource);
+        if (next.isUnique() && isHealthy(next) && !isDown(next)) return false;
         if (here.isEmpty() || !(next.top() instanceof Clone clone))
             return situation.of(next).isActive() || !resource.isMigratable();
         boolean stays = assignment.node(resource).equals(here);

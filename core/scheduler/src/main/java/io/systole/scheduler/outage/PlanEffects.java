@@ -32,6 +32,9 @@ final class PlanEffects {
     /// By resource, its actions that get into the transition.
     private final Map<Primitive, List<PlannedAction>> chosen = new HashMap<>();
 
+    /// By node, the starts and migrations that bring a resource there.
+    final Map<Node, List<PlannedAction>> arrivals = new HashMap<>();
+
     private final Set<Node> fenced = new LinkedHashSet<>();
 
     PlanEffects(Situation situation, Assignment assignment, ActionPlan plan) {
@@ -43,7 +46,19 @@ final class PlanEffects {
                     .ifPresent(owner ->
                             chosen.computeIfAbsent(owner, _ -> new ArrayList<>(2)).add(action));
             if (isFencing(action)) action.node().ifPresent(fenced::add);
+            target(action)
+                    .ifPresent(node ->
+                            arrivals.computeIfAbsent(node, _ -> new ArrayList<>(2)).add(action));
         }
+    }
+
+    /// The node to which an action brings its resource.
+    Optional<Node> target(PlannedAction action) {
+        if (action.primitive().isEmpty() || action.isPseudo()) return Optional.empty();
+        if (action.is(Task.START)) return action.node();
+        return action.is(Task.MIGRATE_TO)
+                ? situation.inventory().node(action.meta().getOrDefault("migrate_target", ""))
+                : Optional.empty();
     }
 
     private static boolean isFencing(PlannedAction action) {

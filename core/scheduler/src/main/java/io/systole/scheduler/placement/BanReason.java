@@ -23,7 +23,7 @@ public sealed interface BanReason {
     /// The resource must leave its host before that host is fenced, but `resident` frees the node only after the fencing.
     record Occupied(Primitive resident) implements BanReason {}
 
-    /// The resource needs the clone instance on the node, which has failed and is not recovered yet.
+    /// The resource needs its storage or a clone instance on the node, where that is down or awaits its recovery.
     record InstanceNotReady(Primitive instance) implements BanReason {}
 
     /// The host has reported that it can't run the VM.

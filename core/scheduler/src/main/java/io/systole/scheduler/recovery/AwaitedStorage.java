@@ -7,6 +7,7 @@ import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
+import java.util.List;
 import java.util.Set;
 
 /// Finds the actions of a plan that would hang, because storage does not answer. A stop that hangs gets its host fenced, so even
@@ -14,10 +15,10 @@ import java.util.Set;
 public final class AwaitedStorage {
     private AwaitedStorage() {}
 
-    /// Returns the actions, with all that wait for them. Those that a shutdown, a fencing or a lost ticket needs are not among them.
-    public static Set<PlannedAction> of(
+    /// Returns the actions. Those that a shutdown, a fencing or a lost ticket needs are not among them.
+    public static List<PlannedAction> of(
             Situation situation, Constraints constraints, ActionPlan plan) {
-        if (situation.storageOutages().isEmpty()) return Set.of();
+        if (situation.storageOutages().isEmpty()) return List.of();
         var paths = new PlanPaths(plan);
         Set<PlannedAction> due =
                 paths.withPredecessors(
@@ -27,11 +28,10 @@ public final class AwaitedStorage {
                                         || it.primitive()
                                                 .filter(constraints::lacksTicket)
                                                 .isPresent()));
-        return paths.withSuccessors(
-                paths.chosen(it ->
-                        !due.contains(it)
-                                && it.primitive().flatMap(situation::storageOutage).isPresent()
-                                && wouldHang(it, situation)));
+        return paths.chosen(it ->
+                !due.contains(it)
+                        && it.primitive().flatMap(situation::storageOutage).isPresent()
+                        && wouldHang(it, situation));
     }
 
     /// A migration that has begun is finished. The probe of a user waits, because its timeout would count as a failure.

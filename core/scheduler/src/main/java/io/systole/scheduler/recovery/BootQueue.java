@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// Applies `start-limit`: finds the starts of VMs that must wait, because enough VMs boot on their host or in the cluster. A VM boots
 /// until its service check passes, or without one for `boot-time`.
@@ -49,9 +48,7 @@ final class BootQueue {
         if (!BootWait.isPossibleIn(inventory)) return Map.of();
         var queue = new BootQueue(situation);
         for (Primitive vm : inventory.primitives())
-            if (vm.isVm()
-                    && situation.isServing(vm)
-                    && !plan.stops(vm, situation.currentNode(vm).orElseThrow())) queue.noteBoot(vm);
+            if (vm.isVm() && situation.isServing(vm)) queue.noteBoot(vm);
         queue.admit(new PlanPaths(plan), deferred);
         if (!queue.waiting.isEmpty() && queue.nextEnd.isBefore(Instant.MAX))
             situation.changes().at(queue.nextEnd);
@@ -101,19 +98,10 @@ final class BootQueue {
                 Comparator.comparingInt(Boot::priority)
                         .thenComparingInt(it -> it.followers().size())
                         .reversed());
-        Set<Node> vacated =
-                paths.chosen(this::givesUpRoom).stream()
-                        .flatMap(it -> it.node().stream())
-                        .collect(Collectors.toSet());
         for (Boot boot : boots) {
             Primitive vm = boot.start().primitive().orElseThrow();
             Node node = boot.start().node().orElseThrow();
             if (waiting.containsKey(boot.start()) || booting.containsKey(vm)) continue;
-            // The next plan might give the room back to the instance, and leave the VM down.
-            if (vacated.contains(node)) {
-                booting.put(vm, node);
-                continue;
-            }
             reached(node.attribute(BootWait.LIMIT), node::equals)
                     .or(() ->
                             reached(situation.inventory().options().raw(BootWait.LIMIT), _ -> true))
@@ -121,16 +109,6 @@ final class BootQueue {
                             wait -> boot.followers().forEach(it -> waiting.putIfAbsent(it, wait)),
                             () -> booting.put(vm, node));
         }
-    }
-
-    private boolean givesUpRoom(PlannedAction action) {
-        return action.is(Task.STOP)
-                && action.primitive()
-                        .filter(it ->
-                                !it.isUnique()
-                                        && !it.utilization().isEmpty()
-                                        && situation.isServing(it))
-                        .isPresent();
     }
 
     /// A VM that keeps crashing comes last, or it would take each turn.

@@ -2,6 +2,7 @@ package io.systole.scheduler.recovery;
 
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.model.Task;
+import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
@@ -23,7 +24,9 @@ public final class DeferredActions {
     private final Map<PlannedAction, BootWait> queued;
     private final Set<PlannedAction> all = new LinkedHashSet<>();
 
-    public DeferredActions(ActionPlan plan, Situation situation) {
+    /// @param plan that of the analysis, perhaps with further orders
+    public DeferredActions(ActionPlan plan, ImpactAnalysis analysis) {
+        Situation situation = analysis.situation();
         services = new AwaitedServices(plan, situation);
         all.addAll(services.actions());
         ClusterShutdown.HostWait wait = situation.hostWait().orElse(null);
@@ -38,6 +41,7 @@ public final class DeferredActions {
         }
         queued = BootQueue.of(plan, situation, all);
         all.addAll(queued.keySet());
+        all.addAll(Deferral.of(all, plan, analysis));
     }
 
     public Set<PlannedAction> actions() {

@@ -11,7 +11,6 @@ import io.systole.scheduler.need.Need;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.MoveKind;
-import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.replanning.RunningResources;
 import io.systole.scheduler.situation.Situation;
@@ -34,7 +33,7 @@ import java.util.stream.Stream;
 public final class PostponedRecoveries {
     private PostponedRecoveries() {}
 
-    /// Returns the stops and demotions, with all actions that wait for them.
+    /// Returns the stops and demotions.
     ///
     /// @param isRedefined whether a change of a resource's definition calls for a restart
     public static Set<PlannedAction> of(
@@ -71,7 +70,7 @@ public final class PostponedRecoveries {
                                 && candidate.primitive().filter(running::mustStop).isEmpty())
                             postponed.add(candidate);
                 });
-        return postponed.isEmpty() ? postponed : new PlanPaths(plan).withSuccessors(postponed);
+        return postponed;
     }
 
     /// Returns the node to which the VM has migrated, if the plan only finishes that: with `migrate_from`, or by stopping

@@ -2,6 +2,7 @@ package io.systole.scheduler.verification;
 
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.verification.Requirements.Kind;
 import io.systole.scheduler.verification.Requirements.Requirement;
@@ -137,6 +138,10 @@ public final class PlanVerifier {
             Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
         Optional<Step> userStop = user.down(need.whenPromoted());
         if (order.precedes(userStop, down)) return false;
+        // A member of a cloned group needs only those of its own instance.
+        if (copy.node != user.node
+                && copy.resource.top() instanceof Clone clone
+                && clone.includes(user.resource)) return false;
         // The user is still on the same node when the step runs.
         boolean sharesNode = copy.node == user.node && !order.precedes(user.departure(), down);
         boolean isForShutdown =

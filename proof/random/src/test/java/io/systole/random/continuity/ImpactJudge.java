@@ -98,7 +98,8 @@ final class ImpactJudge {
                 !mayMigrate(resource)
                         || facts.hasUsedUpItsMigrations(resource, home)
                         || activity.change().doubt().filter(it -> !it.endsByItself()).isPresent()
-                        || possibleNodes.of(resource).isEmpty();
+                        || possibleNodes.of(resource).isEmpty()
+                        || canOnlyBootElsewhere(resource);
         if (facts.situation().of(home).shuttingDown() && hasToStop)
             return Optional.of(Necessity.NODE_LEAVES);
         if (allowsInterruption(resource)) return Optional.of(Necessity.ALLOWED);
@@ -134,6 +135,15 @@ final class ImpactJudge {
         boolean moves = !place(resource).get().equals(home.name().value());
         if (moves && !mayMigrate(resource)) return Optional.of(Necessity.NOT_MIGRATABLE);
         return Optional.empty();
+    }
+
+    /// It boots on a host that lacks its processor's features, and all others report that they can't run it.
+    private boolean canOnlyBootElsewhere(Primitive vm) {
+        var unfit = facts.of(vm).unfit();
+        return unfit.defects().keySet().stream()
+                        .anyMatch(it ->
+                                unfit.isIncompatible(it) && changes.includes(vm, Task.START, it))
+                && possibleNodes.of(vm).stream().allMatch(unfit::include);
     }
 
     /// One of a higher priority, or what that needs, takes its place, in a plan that saves one of a higher priority. A drain is no such emergency.

@@ -10,6 +10,7 @@ import io.systole.transition.TransitionRun;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Checks all promises for one plan.
 public final class Invariants {
@@ -75,6 +76,15 @@ public final class Invariants {
 
     public List<Breach> breaches() {
         return List.copyOf(breaches);
+    }
+
+    /// Returns the breaches that remain if these resources are known to run, although a clean-up has erased their records.
+    public List<Breach> breachesBeside(Predicate<String> reallyRuns) {
+        return breaches.stream()
+                .filter(it ->
+                        !it.how().equals(PacemakerComparison.LEFT_DOWN)
+                                || !reallyRuns.test(it.resource()))
+                .toList();
     }
 
     public List<NecessaryInterruption> necessaryInterruptions() {

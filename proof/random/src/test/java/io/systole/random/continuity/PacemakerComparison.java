@@ -33,6 +33,8 @@ record PacemakerComparison(
         DocumentFacts facts,
         ImpactJudge judge,
         PlannedChanges changes) {
+    static final String LEFT_DOWN = "left down";
+
     private static final Set<Necessity> EXCEPTIONS =
             EnumSet.of(
                     Necessity.NOT_WANTED,
@@ -193,7 +195,7 @@ record PacemakerComparison(
         return loss.harm().isStop()
                 ? "stopped as "
                         + judge.necessity(loss.resource()).map(Necessity::name).orElse("needless")
-                : "left down";
+                : LEFT_DOWN;
     }
 
     /// The greatest first.

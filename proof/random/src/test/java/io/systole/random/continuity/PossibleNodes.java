@@ -13,7 +13,7 @@ import io.systole.scheduler.inventory.ResourceDiscovery;
 import io.systole.scheduler.situation.ScoreChange;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 
 /// Whether another node can run a resource, decided from the document and independently of the scheduler.
@@ -30,7 +30,7 @@ final class PossibleNodes {
         this.changes = changes;
     }
 
-    Optional<Node> of(Primitive resource) {
+    List<Node> of(Primitive resource) {
         var options = facts.situation().inventory().options();
         boolean isStandalone =
                 resource.parent().isEmpty()
@@ -40,11 +40,11 @@ final class PossibleNodes {
                         && options.symmetric()
                         && options.health().strategy() == HealthStrategy.NONE;
         if (!isStandalone || rules(resource).stream().anyMatch(it -> !it.score().isMinusInfinity()))
-            return Optional.empty();
+            return List.of();
         return facts.situation().inventory().nodes().stream()
                 .filter(Node::isClusterNode)
                 .filter(node -> isPossible(resource, node))
-                .findFirst();
+                .toList();
     }
 
     private boolean isPossible(Primitive resource, Node node) {

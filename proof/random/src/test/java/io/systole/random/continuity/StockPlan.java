@@ -9,6 +9,8 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.need.ReplicationFinder;
+import io.systole.scheduler.storage.Replication;
 import io.systole.scheduler.verification.PlanVerifier;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionRun;
@@ -125,6 +127,7 @@ final class StockPlan {
                 activity.requiredNode().isPresent()
                         && !(activity.migration() instanceof MigrationState.GivenUp);
         if (activity.change().doubt().isPresent() && !targets.isEmpty()) return true;
+        if (targets.stream().anyMatch(it -> hasOldData(resource, it))) return true;
         if (facts.isHealthy(resource)
                 && !activity.active().containsAll(targets)
                 && isTakenForFailed(resource)) return true;
@@ -146,6 +149,13 @@ final class StockPlan {
                         && activity.migrations().avoided().stream()
                                 .anyMatch(it -> targets.contains(it.target())))
                 || (!targets.isEmpty() && isKeptByOnDrain(resource));
+    }
+
+    private boolean hasOldData(Primitive vm, Node host) {
+        return ReplicationFinder.find(facts.situation(), facts::constraints).stream()
+                .anyMatch(it ->
+                        it.vms().contains(vm.id())
+                                && it.on(host.name()) == Replication.Copy.DISCONNECTED);
     }
 
     /// Its host shuts down, and all others report that they can't run it.

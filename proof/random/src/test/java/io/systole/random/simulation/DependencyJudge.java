@@ -58,7 +58,9 @@ final class DependencyJudge {
         }
         booted.forEach(outdated::remove);
         for (Dependency it : layout.dependencies())
-            if (it.restarts() && booted.contains(it.first())) noteBoot(it.first(), it.then());
+            if (it.restarts() && booted.contains(it.first()) && !seemsUnused(it))
+                noteBoot(it.first(), it.then());
+        booted.forEach(health.erased::remove);
         for (Health.Place it : List.copyOf(stopping))
             if (!cluster.running().runs(it.resource(), it.host())) {
                 stopping.remove(it);
@@ -81,6 +83,12 @@ final class DependencyJudge {
                 && dependency.firsts().stream().noneMatch(health::mayBeFrozen)
                 && !isBelieved(dependency)
                 && !startedAsSpare.contains(dependency)) noteBoot(first.get(), dependency.then());
+    }
+
+    /// No constraint asks for a restart, and the cluster sees only a VM that runs without this storage.
+    private boolean seemsUnused(Dependency it) {
+        return health.erased.contains(it.first())
+                && !Dependency.in(cluster.document()).contains(it);
     }
 
     private boolean isBelieved(Dependency.OnAny dependency) {

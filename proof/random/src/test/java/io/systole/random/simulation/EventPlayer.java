@@ -102,6 +102,7 @@ record EventPlayer(
             }
             case CLEAN_UP -> {
                 forgetHistory(event.text(0));
+                if (health.faulty.contains(event.text(0))) health.erased.add(event.text(0));
                 cluster.cleanUp(event.text(0));
                 change(it -> FailedCheckNotes.without(it, event.text(0)));
                 checks.dismissed(event.text(0));
@@ -318,6 +319,7 @@ record EventPlayer(
         for (SimulatedHost.Call call : host.calls())
             if (call.call().is(Task.STOP)) health.faulty.add(call.call().resource());
         layout.machines().forEach(this::forgetHistory);
+        health.erased.addAll(health.faulty);
         health.lastControllerLoss = cluster.now();
         events.dropped(host.name());
         health.unawaited.addAll(cluster.running().on(host.name()));

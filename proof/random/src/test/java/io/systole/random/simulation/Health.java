@@ -84,6 +84,9 @@ final class Health {
     /// Hosts that were told to shut down, and have not started again.
     final Set<NodeName> leaving = new HashSet<>();
 
+    /// Resources whose failure was erased from the histories before their next boot.
+    final Set<String> erased = new HashSet<>();
+
     /// VMs whose history was erased while a paused copy of them existed.
     final Set<String> forgotten = new HashSet<>();
 

@@ -4,6 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
+import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.PublishedFacts;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.view.ClusterView;
@@ -369,7 +370,11 @@ final class JudgedCluster {
                         complete == cib.root() ? cib : CibReader.fromTree(complete, cib),
                         now,
                         decision.schedule());
-        if (!found.breaches().isEmpty()) broken("the plan: " + found.breaches());
+        var breaches =
+                found.breachesBeside(it ->
+                        !cluster.running().hosts(it).isEmpty()
+                                && ActiveOnHost.hosts(cib.root(), it).isEmpty());
+        if (!breaches.isEmpty()) broken("the plan: " + breaches);
         log.add(() -> "planned: " + describe(decision, found));
         return new Plan(decision.graph(), Optional.of(found));
     }

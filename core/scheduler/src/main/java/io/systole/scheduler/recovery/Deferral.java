@@ -1,0 +1,82 @@
+package io.systole.scheduler.recovery;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.outage.InterruptionCause;
+import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.PlanPaths;
+import io.systole.scheduler.plan.PlannedAction;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Takes actions out of a transition, with all that waits for them, and with the stops that then serve nothing. If the start of db
+/// has to wait, so do the stop of its dependant web, and that of test, which makes room for db.
+public final class Deferral {
+    private final ImpactAnalysis analysis;
+    private final PlanPaths paths;
+
+    /// The resources that could run on, each with the actions of others for whose sake it stops.
+    private final Map<Primitive, List<PlannedAction>> purposes = new LinkedHashMap<>();
+
+    private Deferral(ImpactAnalysis analysis, PlanPaths paths) {
+        this.analysis = analysis;
+        this.paths = paths;
+        for (Interruption it : analysis.interruptions())
+            if (!analysis.situation().isDownOrLosesNode(it.resource()))
+                purposes.put(it.resource(), purpose(it));
+        purposes.values().removeIf(List::isEmpty);
+    }
+
+    /// Returns the actions that must wait if these do.
+    ///
+    /// @param plan that of the analysis, perhaps with further orders
+    public static Set<PlannedAction> of(
+            Collection<PlannedAction> actions, ActionPlan plan, ImpactAnalysis analysis) {
+        if (actions.isEmpty()) return Set.of();
+        var paths = new PlanPaths(plan);
+        var deferral = new Deferral(analysis, paths);
+        Set<PlannedAction> deferred = paths.withSuccessors(actions);
+        while (deferred.addAll(paths.withSuccessors(deferral.needlessStops(deferred)))) {}
+        return deferred;
+    }
+
+    /// A displaced resource stops for the arrivals on the node, and a dependant for the boot or the stop of its dependency.
+    private List<PlannedAction> purpose(Interruption it) {
+        Primitive root = it.cause().root();
+        if (analysis.isDisplaced(it.resource()))
+            return analysis.situation().of(root).active().stream()
+                    .flatMap(node -> analysis.arrivalsOn(node).stream())
+                    .toList();
+        if (root == it.resource()) return List.of();
+        Task awaited =
+                it.cause().kind() == InterruptionCause.DEPENDENCY_STARTS ? Task.START : Task.STOP;
+        return analysis.chosen(root).stream().filter(action -> action.is(awaited)).toList();
+    }
+
+    /// Returns the stops whose purpose is deferred, and for which no other work waits.
+    private List<PlannedAction> needlessStops(Set<PlannedAction> deferred) {
+        var spared = new LinkedHashMap<>(purposes);
+        spared.values().removeIf(it -> !deferred.containsAll(it));
+        if (spared.isEmpty()) return List.of();
+        Set<PlannedAction> awaited =
+                paths.withPredecessors(
+                        paths.chosen(it ->
+                                !deferred.contains(it)
+                                        && !it.isPseudo()
+                                        && !it.is(Task.NOTIFY)
+                                        && it.primitive().filter(spared::containsKey).isEmpty()));
+        var stops = new ArrayList<PlannedAction>();
+        for (Primitive resource : spared.keySet())
+            for (PlannedAction it : analysis.chosen(resource))
+                if ((it.is(Task.STOP) || it.is(Task.DEMOTE))
+                        && !it.cleansUp()
+                        && !awaited.contains(it)) stops.add(it);
+        return stops;
+    }
+}
