@@ -50,8 +50,8 @@ public final class MemoryReview {
         return analysis.chosen(vm).stream().anyMatch(it -> it.is(task) && it.isOn(host));
     }
 
-    /// Returns a hold for each migration that can wait, and whose VM does not fit. The other arrivals get their memory first, and
-    /// then the largest VMs.
+    /// Returns a hold for each migration that can wait, and whose VM does not fit with those that must run with it. The other
+    /// arrivals get their memory first, and then the largest VMs.
     public List<Hold> holds() {
         if (arrivals.isEmpty()) return List.of();
         List<Primitive> voluntary =
@@ -61,11 +61,17 @@ public final class MemoryReview {
                         .toList();
         Map<Node, Long> free = freeBeside(it -> !voluntary.contains(it));
         var holds = new ArrayList<Hold>();
+        var open = new LinkedHashSet<>(voluntary);
         for (Primitive vm : voluntary) {
+            if (!open.contains(vm)) continue;
             Node target = analysis.assignment().node(vm).orElseThrow();
-            var lack = shortfall(List.of(vm), target, free).map(HoldReason.LacksMemory::new);
+            var vms = new ArrayList<>(List.of(vm));
+            open.remove(vm);
+            for (Primitive it : Inseparables.of(vm, analysis.constraints().all()))
+                if (open.remove(it)) vms.add(it);
+            var lack = shortfall(vms, target, free).map(HoldReason.LacksMemory::new);
             if (lack.isPresent()) holds.add(Hold.inPlace(vm, situation, lack.get()));
-            else free.computeIfPresent(target, (_, left) -> left - memory.size(vm));
+            else free.computeIfPresent(target, (_, left) -> left - memory.need(vms, target));
         }
         return holds;
     }

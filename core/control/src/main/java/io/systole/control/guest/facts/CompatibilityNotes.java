@@ -3,7 +3,8 @@ package io.systole.control.guest.facts;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.HostFact;
 import io.systole.cib.status.IncompatibleHosts;
-import io.systole.control.cluster.edit.ActiveOnHost;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedPresence;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.report.HostPlatform;
@@ -93,13 +94,19 @@ public final class CompatibilityNotes {
                             IncompatibleHosts.ATTRIBUTE,
                             incompatible(vm, needs, unused).format());
             // Two hosts with a guest of the same VM would overwrite each other's notes without end.
-            if (updated != changed
-                    && ActiveOnHost.hosts(document, vm.id()).stream()
-                            .filter(it -> CibValues.isOnline(document, it))
-                            .toList()
-                            .equals(List.of(host))) changed = updated;
+            if (updated != changed && isOnlyHere(document, vm.id())) changed = updated;
         }
         return changed;
+    }
+
+    /// The records of a lost host don't count, nor does the migration that it had begun. They last until it returns.
+    private boolean isOnlyHere(Element document, String vm) {
+        var histories = OperationHistories.of(document);
+        return hosts.stream()
+                .filter(it -> CibValues.isOnline(document, it))
+                .filter(it -> RecordedPresence.of(histories.entries(it.value(), vm)).isActive())
+                .toList()
+                .equals(List.of(host));
     }
 
     private Element withSavedPlatform(Element document) {
