@@ -4,6 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
 import io.systole.scheduler.graph.ControllerGraph;
+import io.systole.scheduler.graph.FormerHostProbes;
 import io.systole.scheduler.verification.PlanViolation;
 import io.systole.scheduler.verification.VerifiedGraph;
 import io.systole.transition.TransitionGraph;
@@ -43,6 +44,8 @@ public final class LiveScheduler {
                                 schedule.graph().hasWork() ? verified.graph() : cleanUp(schedule),
                                 now)
                         : verified.graph();
+        if (policy.has(Behavior.RESPECT_STRAY_GUESTS))
+            graph = new FormerHostProbes(schedule.situation()).addedTo(graph);
         return new Decision(
                 schedule,
                 ControllerGraph.of(graph, transition, featureSet),

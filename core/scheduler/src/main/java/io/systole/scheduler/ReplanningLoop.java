@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 /// 1. No running service loses its room to another resource.
 /// 2. For VMs that are down, an instance is promoted where they have room, or other VMs migrate to make room.
 /// 3. The moves that were skipped as mere preferences are made.
-/// 4. Less important resources give up their room.
+/// 4. Less important resources give up their room, or the promoted instance that they use.
 /// 5. Resources are placed as Pacemaker would place them ([PacemakerPlacement]).
 /// 6. Resources that can't start get no room. If their dependencies then do, step 4 is repeated. This is tried from the
 ///    first candidate, too.
@@ -57,6 +57,8 @@ final class ReplanningLoop {
 
     /// Limits for how many resources one plan displaces others. The next transition goes on with the rest.
     private static final int MAX_DISPLACEMENTS = 4;
+
+    private static final int MAX_DISPLACED_TOGETHER = 16;
 
     private final Policy policy;
     private final HoldPlanner holdPlanner;
@@ -147,17 +149,24 @@ final class ReplanningLoop {
         Result plain = planCandidate(first);
         // An alternative would find room for what is meant to be down.
         if (first.analysis().situation().inventory().options().stopAll()) return plain;
-        Result best = tryAlternative(plain, room::withRoomKept);
-        best = tryAlternative(best, room::withPromotionNearRoom);
-        best = tryAlternative(best, room::withRoomForStopped);
-        best = withSkippedMoves(best);
-        best = withOthersDisplaced(best, room);
+        // Keeping all in place may pay only once room has been found for those that it leaves down.
+        Result best =
+                alternative(plain, room::withRoomKept)
+                        .map(kept -> withRoomFound(kept, room))
+                        .filter(it -> it.plan().cost().isLowerThan(plain.plan().cost()))
+                        .orElseGet(() -> withRoomFound(plain, room));
         best = withPacemakersPlacement(best, first);
         Result freed = withUnusedRoomFreed(best, room);
         // An alternative may have given the unused room to a less important resource.
         return best.equals(plain) || freed.plan().cost().avoidableLosses().isEmpty()
                 ? freed
                 : freed.orCheaper(withUnusedRoomFreed(plain, room));
+    }
+
+    private Result withRoomFound(Result first, RoomCandidates room) {
+        Result best = tryAlternative(first, room::withPromotionNearRoom);
+        best = withSkippedMoves(tryAlternative(best, room::withRoomForStopped));
+        return tryAlternative(withOthersDisplaced(best, room), room::withSwitchover);
     }
 
     /// Takes the room from the resources that can't start. That may pay only once they have displaced others, because their
@@ -168,9 +177,16 @@ final class ReplanningLoop {
                 .orElse(best);
     }
 
-    /// Finds room for one resource after another, the greatest loss first.
+    /// Finds room for the greatest losses together if all of them can then start, and else for one after another.
     private Result withOthersDisplaced(Result bestSoFar, RoomCandidates room) {
         Result best = bestSoFar;
+        List<Primitive> greatest = best.plan().cost().greatestAvoidableLosses();
+        if (greatest.size() > 1 && greatest.size() <= MAX_DISPLACED_TOGETHER)
+            best =
+                    alternative(best, it -> room.withOthersDisplaced(it, greatest))
+                            .filter(it -> greatest.stream().allMatch(it.plan().feasible()::starts))
+                            .map(best::orCheaper)
+                            .orElse(best);
         var tried = new HashSet<Primitive>();
         for (int planned = 0; planned < MAX_DISPLACEMENTS; ) {
             Optional<Primitive> next =
@@ -179,7 +195,7 @@ final class ReplanningLoop {
                             .findFirst();
             if (next.isEmpty()) break;
             tried.add(next.get());
-            Holds holds = room.withOthersDisplaced(best.plan().analysis(), next.get());
+            Holds holds = room.withOthersDisplaced(best.plan().analysis(), List.of(next.get()));
             if (holds.equals(best.plan().holds())) continue;
             best = best.orCheaper(planCandidate(holds));
             planned++;

@@ -215,9 +215,7 @@ public final class Scheduler {
         ActionPlan plan = due;
         // A resource that gives way to a recovery stops only once that recovery is certain.
         if (input.policy().has(Behavior.HOLD_WITHOUT_CONSENT))
-            plan =
-                    new RoomOrders(situation, analysis::isDisplaced, analysis::arrivalsOn)
-                            .addedTo(plan);
+            plan = new RoomOrders(situation, analysis::isDisplaced).addedTo(plan);
         // A lost ticket may be the cause of a demotion, which then must not wait.
         if (input.policy().has(Behavior.STOP_PROMOTABLE_LAST)
                 && constraints.ticketEffects().isEmpty())

@@ -72,11 +72,11 @@ final class Tables {
                     ordering     | inventory situation constraint placement need plan planning notification precedence
                     graph        | inventory transfer migrationhistory situation placement plan
                     outage       | inventory transfer migrationhistory hostfact situation drift constraint placement need plan capacity
-                    replanning   | inventory migrationhistory hostfact situation constraint placement need outage
+                    replanning   | capacity inventory migrationhistory hostfact situation constraint placement need outage
                     recovery     | inventory transfer migrationhistory service situation constraint placement need plan precedence outage replanning storage hostfact
                     ban          | inventory hostfact situation constraint placement need plan outage replanning
                     hold         | inventory transfer migrationhistory situation constraint placement need plan outage replanning ban storage
-                    candidate    | inventory transfer migrationhistory hostfact situation constraint placement need plan outage replanning hold
+                    candidate    | capacity inventory transfer migrationhistory hostfact situation constraint placement need plan outage replanning hold
                     explain      | inventory transfer migrationhistory hostfact service alarm situation drift observe constraint placement plan outage recovery storage need
                     .            | *
                     """);

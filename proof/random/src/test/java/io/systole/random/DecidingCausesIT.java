@@ -1,5 +1,6 @@
 package io.systole.random;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,6 +9,7 @@ import io.systole.scheduler.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -16,29 +18,30 @@ class DecidingCausesIT {
     /// Documents with more primitives are left out, for time.
     private static final int LARGEST = 30;
 
+    private static final Path HOME = Path.of(System.getProperty("systole.home", "../.."));
+
     private final ReasonJudge judge = new ReasonJudge();
 
     @Test
     void inTheRecordedCases() throws IOException {
-        Path directory =
-                Path.of(System.getProperty("systole.home", "../..")).resolve("../shared/cts/xml");
+        Path directory = HOME.resolve("../shared/cts/xml");
         assumeTrue(Files.isDirectory(directory), "there is no " + directory);
         try (var files = Files.list(directory)) {
             for (Path file : files.sorted().toList())
                 check(file.getFileName().toString(), Files.readString(file));
         }
-        assertFewFail();
+        assertOnlyKnownOnesFail(/* isRandom= */ false);
     }
 
     @Test
-    void inRandomClusters() {
+    void inRandomClusters() throws IOException {
         for (int seed = 1; seed <= 300; seed++) {
             var numbers = new Random(seed).ints(600, 0, 1_000).boxed().toList();
             check(
                     "seed " + seed,
                     Documents.text(new RandomCluster(new Choices(numbers)).document()));
         }
-        assertFewFail();
+        assertOnlyKnownOnesFail(/* isRandom= */ true);
     }
 
     private void check(String name, String document) {
@@ -53,10 +56,16 @@ class DecidingCausesIT {
     }
 
     /// Those that fail are clusters with several faults at once, where a true fact comes before the one that decides.
-    private void assertFewFail() {
-        judge.faults().forEach(System.out::println);
+    private void assertOnlyKnownOnesFail(boolean isRandom) throws IOException {
         System.out.println(judge);
         assertTrue(judge.judged() > 500, "too few answers were judged");
-        assertTrue(judge.faults().size() <= 0.02 * judge.judged(), judge::toString);
+        List<String> known =
+                Files.readAllLines(
+                                HOME.resolve(
+                                        "proof/random/src/test/resources/undecisive-causes.txt"))
+                        .stream()
+                        .filter(it -> !it.startsWith("#") && it.startsWith("seed ") == isRandom)
+                        .toList();
+        assertEquals(known, List.copyOf(judge.faults().keySet()), judge.faults()::toString);
     }
 }

@@ -10,9 +10,9 @@ import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.ResourceLink;
 import io.systole.scheduler.explain.ScorePart;
 import io.systole.scheduler.observe.NodeStatus;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,9 +43,10 @@ final class ReasonJudge {
     private record Answer(Object result, List<Cause> causes) {}
 
     private final Map<Verdict, Integer> counts = new EnumMap<>(Verdict.class);
-    private final List<String> faults = new ArrayList<>();
+    private final Map<String, String> faults = new LinkedHashMap<>();
 
-    List<String> faults() {
+    /// Returns the causes that do not decide, by question.
+    Map<String, String> faults() {
         return faults;
     }
 
@@ -96,8 +97,7 @@ final class ReasonJudge {
         Verdict verdict = verdict(schedule, question);
         counts.merge(verdict, 1, Integer::sum);
         if (verdict == Verdict.UNCHANGED || verdict == Verdict.NO_EFFECT)
-            faults.add(
-                    about + ": " + Cause.inBrief(question.apply(schedule.explanation()).causes()));
+            faults.put(about, Cause.inBrief(question.apply(schedule.explanation()).causes()));
     }
 
     private static Verdict verdict(Schedule schedule, Function<Explanation, Answer> question) {

@@ -1,6 +1,7 @@
 package io.systole.scheduler.assignment;
 
 import io.systole.model.Behavior;
+import io.systole.scheduler.capacity.CapacityLedger;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Inventory;
@@ -77,9 +78,6 @@ final class Rebalancing {
     }
 
     private Utilization free(Node node) {
-        Utilization free = Utilization.read(node.utilization());
-        for (Primitive resident : situation.runningOn(node))
-            free = free.minus(Utilization.read(resident.utilization()));
-        return free;
+        return CapacityLedger.free(node, situation.runningOn(node));
     }
 }

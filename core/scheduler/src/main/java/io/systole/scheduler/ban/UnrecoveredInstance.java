@@ -5,13 +5,18 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.need.Need;
+import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.replanning.PlanReview;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// Rejects a target node on which a dependency awaits its recovery. The resource is ordered after a clone, and the clone's
 /// instance on that node has failed but can't be stopped yet. A later transition would stop the resource for the recovery.
-record UnrecoveredInstance(PlanReview review) implements TargetRule {
+public record UnrecoveredInstance(PlanReview review) implements TargetRule {
     @Override
     public Optional<BanReason> rejectionOf(Primitive resource, Node target) {
         return review.needs().of(resource).stream()
@@ -22,6 +27,26 @@ record UnrecoveredInstance(PlanReview review) implements TargetRule {
                 .filter(it -> awaitsRecovery(it, target))
                 .findFirst()
                 .map(BanReason.InstanceNotReady::new);
+    }
+
+    /// Keeps the running VMs from the other nodes on which such an instance has failed and is never recovered.
+    public static List<Holds.Ban> standingBans(Situation situation, Needs needs) {
+        var bans = new ArrayList<Holds.Ban>();
+        for (Primitive instance : situation.inventory().primitives()) {
+            var activity = situation.of(instance);
+            if (instance.isUnique() || !activity.failed() || activity.managed()) continue;
+            for (Primitive vm : situation.inventory().primitives())
+                if (vm.isMigratable()
+                        && situation.isServing(vm)
+                        && !situation.of(vm).migrations().decidesNode()
+                        && needs.of(vm).stream().anyMatch(it -> it.includes(instance)))
+                    for (Node node : activity.active())
+                        if (!situation.of(vm).active().contains(node))
+                            bans.add(
+                                    new Holds.Ban(
+                                            vm, node, new BanReason.InstanceNotReady(instance)));
+        }
+        return bans;
     }
 
     /// Whether the instance has failed on the node, and its stop is required but can't happen in this transition. An

@@ -2,6 +2,7 @@ package io.systole.scheduler.candidate;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.capacity.CapacityLedger;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -15,7 +16,9 @@ import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.replanning.AvailableNodes;
 import io.systole.scheduler.replanning.PlanReview;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,8 +36,29 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
     private static final Comparator<Primitive> BY_IMPORTANCE =
             Comparator.comparing(Primitive::isUnique).thenComparingInt(it -> it.top().priority());
 
-    /// Returns the displacement that spares the most important resources, and then the most.
-    static Optional<Displacement> of(Primitive resource, PlanReview review) {
+    private static final Comparator<Displacement> MILDEST_FIRST =
+            Comparator.comparing(
+                            (Displacement it) -> it.others.isEmpty() ? null : it.others.getLast(),
+                            Comparator.nullsFirst(BY_IMPORTANCE))
+                    .thenComparingInt(it -> it.others.size());
+
+    /// Returns for each resource the displacement that spares the most important resources, and then the most. Each is on another
+    /// node, so a resource is left out if earlier ones have taken its best nodes.
+    static List<Displacement> of(List<Primitive> resources, PlanReview review) {
+        var byNode = new LinkedHashMap<Node, Displacement>();
+        for (Primitive resource : resources) {
+            List<Displacement> all = all(resource, review);
+            all.stream()
+                    .filter(it -> !byNode.containsKey(it.node))
+                    .filter(it ->
+                            MILDEST_FIRST.compare(it, Collections.min(all, MILDEST_FIRST)) == 0)
+                    .findFirst()
+                    .ifPresent(it -> byNode.put(it.node, it));
+        }
+        return List.copyOf(byNode.values());
+    }
+
+    private static List<Displacement> all(Primitive resource, PlanReview review) {
         var running = review.running();
         boolean canStay =
                 running.isHealthy(resource)
@@ -42,26 +66,17 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
         if (canStay
                 || resource.utilization().isEmpty()
                 || !resource.isUnique()
-                || review.assignment().node(resource).isPresent()) return Optional.empty();
+                || review.assignment().node(resource).isPresent()) return List.of();
         var nodes = new AvailableNodes(review);
         Set<Primitive> needed = neededBy(resource, review);
         boolean sparesDependant = sparesDependant(resource, review);
-        var all =
-                review.situation().inventory().nodes().stream()
-                        .filter(node ->
-                                nodes.isSuitable(resource, node)
-                                        && isUnopposed(resource, node, review)
-                                        && !nodes.hasExcludedResource(resource, node))
-                        .flatMap(node ->
-                                on(node, resource, needed, sparesDependant, review).stream())
-                        .toList();
-        var mildest =
-                Comparator.comparing((Displacement it) -> it.others.getLast(), BY_IMPORTANCE)
-                        .thenComparingInt(it -> it.others.size());
-        return all.stream()
-                .filter(it -> it.others.isEmpty())
-                .findFirst()
-                .or(() -> all.stream().min(mildest));
+        return review.situation().inventory().nodes().stream()
+                .filter(node ->
+                        nodes.isSuitable(resource, node)
+                                && isUnopposed(resource, node, review)
+                                && !nodes.hasExcludedResource(resource, node))
+                .flatMap(node -> on(node, resource, needed, sparesDependant, review).stream())
+                .toList();
     }
 
     /// Whether nothing speaks against the node but its room, and a ban because the resource could not start.
@@ -87,17 +102,15 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
             Set<Primitive> needed,
             boolean sparesDependant,
             PlanReview review) {
-        Utilization room = Utilization.read(node.utilization());
-
         var others = new ArrayList<Primitive>();
-        for (Primitive it : review.situation().inventory().primitives())
-            if (review.assignment().isOn(it, node)) {
-                if ((!needed.contains(it) || isReplaceable(it, resource, node, review))
-                        && isFree(it, review)
-                        && isLessUrgent(it, resource, node, sparesDependant, review))
-                    others.addFirst(it);
-                else room = room.minus(Utilization.neededBy(it));
-            }
+        var staying = new ArrayList<Primitive>();
+        for (Primitive it : review.analysis().ledger().afterPlan(node))
+            if ((!needed.contains(it) || isReplaceable(it, resource, node, review))
+                    && isFree(it, review)
+                    && isLessUrgent(it, resource, node, sparesDependant, review))
+                others.addFirst(it);
+            else staying.add(it);
+        Utilization room = CapacityLedger.free(node, staying);
         Utilization need = Utilization.neededBy(resource);
         if (!room.suffices(need)) return Optional.empty();
         // Among equals, what runs there already keeps its room before what would only come, and
@@ -177,7 +190,7 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
             return sparesDependant
                     ? other.top().priority() == resource.top().priority()
                             && !neededBy(other, review).contains(resource)
-                    : review.analysis().chosen(other).stream().noneMatch(it -> it.is(Task.START));
+                    : !review.analysis().starts(other);
         Node home = review.running().node(other);
         // For a resource that is down, `PostponedMigrations` holds up a drain as a whole.
         return home != node
@@ -224,9 +237,9 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
         return Stream.concat(staying, starting).toList();
     }
 
-    /// Returns the reviewed plan's holds, with the resource on the node. Its occupants stay, except for the others, and what
+    /// Returns the holds, with the resource on the node. Its occupants stay, except for the others, and what
     /// the resource needs keeps its place in that plan.
-    Holds addedTo(PlanReview review) {
+    Holds addedTo(Holds holds, PlanReview review) {
         var purpose = new DirectedMove.Spares(resource, /* isDown= */ true);
         var moves = new ArrayList<>(List.of(new DirectedMove(resource, node, purpose)));
 
@@ -242,8 +255,7 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                 review.assignment()
                         .node(it)
                         .ifPresent(place -> moves.add(new DirectedMove(it, place, purpose)));
-        return review.holds()
-                .without(others)
+        return holds.without(others)
                 .withoutBans(it ->
                         isForUnusedRoom(it)
                                 && (it.resource() == resource

@@ -36,6 +36,8 @@ import java.util.stream.Stream;
 /// Only the choice of nodes is taken over. Facts, actions and orders always come from `continuity`, for two reasons: Pacemaker's
 /// graph restarts a VM after a failed migration, and lacks the notes for the next plan that `continuity` stores in step numbers.
 public final class PacemakerPlacement {
+    private static final int MANY_RESOURCES = 50;
+
     private final Situation situation;
     private final ConstraintIndex constraints;
 
@@ -161,7 +163,7 @@ public final class PacemakerPlacement {
     /// - Pacemaker's whole placement
     public List<Holds> candidates(ImpactAnalysis best, PlanCost cost) {
         List<Primitive> spared = spared(best, cost);
-        if (spared.isEmpty()) return List.of();
+        if (spared.isEmpty() || isSurelyWorse(best, spared)) return List.of();
         // The explanation of every directed move names the greatest loss.
         var purpose =
                 new DirectedMove.Spares(spared.getFirst(), staysDown(spared.getFirst(), best));
@@ -187,6 +189,21 @@ public final class PacemakerPlacement {
         return Stream.of(forSpared.with(drainHolds, /* moreBans= */ List.of()), running, all)
                 .distinct()
                 .toList();
+    }
+
+    /// Whether the placement stops as many running VMs as the best plan and restarts more, none of them less important than
+    /// what it spares. Among a few VMs a part of it may help all the same, and trying costs little.
+    private boolean isSurelyWorse(ImpactAnalysis best, List<Primitive> spared) {
+        if (nodes.size() < MANY_RESOURCES) return false;
+        int priority = spared.getFirst().top().priority();
+        var vms =
+                nodes.keySet().stream()
+                        .filter(it -> it.isVm() && isUpNow(it) && it.top().priority() >= priority)
+                        .toList();
+        return vms.stream().filter(it -> pacemakersNode(it).isEmpty()).count()
+                        >= vms.stream().filter(best::interrupts).count()
+                && vms.stream().filter(it -> !pacemakerKeepsRunning(it)).count()
+                        > vms.stream().filter(best::interrupts).count();
     }
 
     /// Returns the VMs without a node that are held only to spare them a restart with doubtful parameters. They give way as

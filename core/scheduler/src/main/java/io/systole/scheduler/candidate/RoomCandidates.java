@@ -11,10 +11,12 @@ import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.FixedPlacement;
+import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.replanning.AvailableNodes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /// Proposes fixed placements and bans for alternative plans, when a plan leaves a resource without enough capacity.
 /// `ReplanningLoop` plans with each proposal, and keeps the new plan if it costs less. *Room* is the free utilization
@@ -67,7 +69,7 @@ public final class RoomCandidates {
     private static boolean interruptsVm(Primitive root, ImpactAnalysis analysis) {
         return analysis.interruptions().stream()
                 .anyMatch(it ->
-                        it.resource().isMigratable()
+                        (it.resource().isMigratable() || it.resource().isVm())
                                 && it.cause().root() == root
                                 && !it.cause().kind().isForced());
     }
@@ -119,12 +121,50 @@ public final class RoomCandidates {
                                 up -> up.noneMatch(it -> situation.of(it).role() == Role.PROMOTED));
     }
 
-    /// Returns the present holds, changed by the [Displacement] for this resource if there is one.
-    public Holds withOthersDisplaced(ImpactAnalysis analysis, Primitive resource) {
+    /// Returns the present holds, changed for a switchover if a promoted instance is held for less important VMs than one that is
+    /// down, and may not run beside it. Those give way. A drain is no reason for that.
+    public Holds withSwitchover(ImpactAnalysis analysis) {
         var review = planner.review(analysis);
-        return Displacement.of(resource, review)
-                .map(it -> it.addedTo(review))
-                .orElse(review.holds());
+        var situation = analysis.situation();
+        for (Hold hold : review.holds().inPlace()) {
+            Node host = hold.node();
+            if (situation.of(hold.resource()).role() != Role.PROMOTED
+                    || situation.of(host).isDrained()) continue;
+            Set<String> ids = review.needs().usersOf(hold.resource(), situation.inventory());
+            var users =
+                    situation.inventory().primitives().stream()
+                            .filter(it -> ids.contains(it.baseId()))
+                            .toList();
+            var running = new ArrayList<>(users.stream().filter(situation::isServing).toList());
+            for (Primitive down : users) {
+                if (running.contains(down)
+                        || review.assignment().node(down).isPresent()
+                        || running.stream()
+                                .anyMatch(it ->
+                                        it.isVm() && it.top().priority() >= down.top().priority()))
+                    continue;
+                var reason =
+                        new BanReason.Displaced(new DirectedMove.Spares(down, /* isDown= */ true));
+                var bans = new ArrayList<Holds.Ban>();
+                // A user on another host does not follow the role, so it stops until the next plan.
+                for (Primitive it : running)
+                    for (Node node : situation.inventory().nodes())
+                        if (node == host || !situation.of(it).active().contains(host))
+                            bans.add(new Holds.Ban(it, node, reason));
+                running.add(hold.resource());
+                return review.holds().without(running).with(/* more= */ List.of(), bans);
+            }
+        }
+        return review.holds();
+    }
+
+    /// Returns the present holds, changed by the [Displacement]s for these resources.
+    public Holds withOthersDisplaced(ImpactAnalysis analysis, List<Primitive> resources) {
+        var review = planner.review(analysis);
+        Holds holds = review.holds();
+        for (Displacement it : Displacement.of(resources, review))
+            holds = it.addedTo(holds, review);
+        return holds;
     }
 
     /// Returns the present holds, plus bans for the resources that were given room although they can't start.
@@ -147,6 +187,6 @@ public final class RoomCandidates {
         return !resource.utilization().isEmpty()
                 && (!analysis.situation().of(resource).isActive() || analysis.interrupts(resource))
                 && analysis.assignment().node(resource).isPresent()
-                && analysis.chosen(resource).stream().noneMatch(it -> it.is(Task.START));
+                && !analysis.starts(resource);
     }
 }

@@ -4,6 +4,7 @@ import io.systole.scheduler.ban.BannedStarts;
 import io.systole.scheduler.ban.PlacementBans;
 import io.systole.scheduler.ban.UnfitTargets;
 import io.systole.scheduler.ban.UnreadyTargets;
+import io.systole.scheduler.ban.UnrecoveredInstance;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.need.Needs;
@@ -57,6 +58,7 @@ public final class HoldPlanner {
         wanted.addAll(storage.holds());
         var bans = new ArrayList<>(new BannedStarts(situation).standing());
         bans.addAll(storage.bans());
+        bans.addAll(UnrecoveredInstance.standingBans(situation, needs));
         return wanted.isEmpty() && bans.isEmpty()
                 ? Holds.NONE
                 : Holds.NONE.with(new ColocatedHolds(running).addTo(wanted), bans);

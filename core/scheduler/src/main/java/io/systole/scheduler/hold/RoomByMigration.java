@@ -108,7 +108,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                 review.situation().inventory().nodes().stream()
                         .filter(node -> nodes.lacksOnlyRoom(resource, node))
                         .flatMap(node -> review.situation().runningOn(node).stream())
-                        .filter(review.running()::canBeHeld)
+                        .filter(it -> it.isMigratable() && review.running().canBeHeld(it))
                         .toList();
         for (Primitive other : smallestFirst(residents)) {
             Node target = review.running().node(other);
@@ -152,8 +152,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
 
     /// Whether the VM can migrate live on its own, is not pinned, and the plan would otherwise leave it untouched on `home`.
     private boolean mayMove(Primitive other, Node home) {
-        return other.isMigratable()
-                && !review.assignment().scores(other).of(home).isInfinity()
+        return !review.assignment().scores(other).of(home).isInfinity()
                 && review.situation().of(other).migratable()
                 && review.situation().of(other).requiredNode().isEmpty()
                 && review.assignment().node(other).filter(home::equals).isPresent()

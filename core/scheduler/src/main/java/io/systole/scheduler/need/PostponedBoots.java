@@ -6,6 +6,7 @@ import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.situation.ResourceActivity;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +34,7 @@ public final class PostponedBoots {
             BiPredicate<Primitive, Node> isStopped) {
         var postponed = new HashSet<Primitive>();
         var notStoppable = new ArrayDeque<Primitive>();
+        var downs = new HashMap<BootDependency, List<Primitive>>();
         for (Primitive dependant : situation.inventory().primitives()) {
             if (!situation.of(dependant).isActive()) continue;
             if (cannotBeStoppedYet(situation.of(dependant))) notStoppable.add(dependant);
@@ -40,8 +42,11 @@ public final class PostponedBoots {
             // waits only for the sake of a healthy dependant that the plan would not stop anyway.
             if (situation.of(dependant).failed()) continue;
             for (BootDependency dependency : needs.bootDependenciesOf(dependant)) {
-                List<Primitive> down = dependency.down(situation);
-                if ((down.stream().filter(it -> !situation.of(it).isActive()).anyMatch(isProbed)
+                List<Primitive> down = downs.computeIfAbsent(dependency, it -> it.down(situation));
+                if (!down.isEmpty()
+                        && (down.stream()
+                                        .filter(it -> !situation.of(it).isActive())
+                                        .anyMatch(isProbed)
                                 || dependency.isInDoubt(situation))
                         && !isStopped.test(
                                 dependant, situation.currentNode(dependant).orElseThrow()))

@@ -65,6 +65,8 @@ public final class PlanSettler {
         if (policy.has(Behavior.RESOLVE_STUCK_ACTIONS))
             new SelfWaitingActions(draft, inputs, propagation).resolve();
         disableContradictions(draft, inputs);
+        if (policy.has(Behavior.RECOVER_BEFORE_MIGRATING))
+            new RecoveryOrders(planning, inputs).loosen();
     }
 
     /// Disables the relations by which a VM would wait for its own guest node, or a migration for capacity that it must free

@@ -2,6 +2,7 @@ package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.capacity.CapacityLedger;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Node;
@@ -86,17 +87,13 @@ public final class ArrivalConflicts {
             List<Primitive> late) {
         Primitive arriving = arrival.primitive().orElseThrow();
         var later = paths.withSuccessors(List.of(arrival));
-        var there = new HashSet<Primitive>();
-        Utilization free = Utilization.read(node.utilization());
-        for (Primitive resident : situation.runningOn(node)) {
-            boolean gone = leaving.containsKey(resident) && !late.contains(resident);
-            if (!gone && there.add(resident)) free = free.minus(Utilization.neededBy(resident));
-        }
+        var there = new HashSet<>(situation.runningOn(node));
+        there.removeIf(it -> leaving.containsKey(it) && !late.contains(it));
         for (PlannedAction action : analysis.arrivalsOn(node)) {
             Primitive other = action.primitive().orElseThrow();
-            if (other != arriving && later.contains(action)) continue;
-            if (there.add(other)) free = free.minus(Utilization.neededBy(other));
+            if (other == arriving || !later.contains(action)) there.add(other);
         }
+        Utilization free = CapacityLedger.free(node, there);
         for (String name : Utilization.neededBy(arriving).byName().keySet())
             if (free.of(name) < 0) return true;
         return false;

@@ -1,6 +1,7 @@
 package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
+import io.systole.scheduler.capacity.CapacityLedger;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.constraint.TicketEffect;
@@ -18,7 +19,6 @@ import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Holds;
-import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.situation.NodeCondition;
@@ -106,12 +106,8 @@ final class DirectCauses {
 
     /// Whether the node lacks the capacity to keep all its resources beside those that the plan brings.
     private boolean isOverfull(Node node) {
-        if (!situation.inventory().options().countsCapacity()) return false;
-        Utilization need = Utilization.NONE;
-        for (Primitive it : situation.inventory().primitives())
-            if (situation.of(it).active().contains(node) || assignment.isOn(it, node))
-                need = need.plus(Utilization.neededBy(it));
-        return !Utilization.read(node.utilization()).suffices(need);
+        return situation.inventory().options().countsCapacity()
+                && CapacityLedger.free(node, effects.ledger().duringPlan(node)).isExceeded();
     }
 
     /// Whether the newcomer must not run with a resource that is on the node now.

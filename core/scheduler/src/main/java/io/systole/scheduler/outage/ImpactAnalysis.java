@@ -3,6 +3,7 @@ package io.systole.scheduler.outage;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.capacity.CapacityLedger;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.drift.Drift;
@@ -162,6 +163,11 @@ public final class ImpactAnalysis {
         return effects.interruption(resource).isPresent();
     }
 
+    /// Whether the plan starts the resource, or completes its migration.
+    public boolean starts(Primitive resource) {
+        return effects.has(resource, Task.START);
+    }
+
     /// The resources whose `migrate_to` is in the plan.
     public List<Primitive> migrating() {
         return plan.chosen().stream()
@@ -177,6 +183,10 @@ public final class ImpactAnalysis {
     /// The actions of the plan that could never begin.
     public Set<PlannedAction> stuckActions() {
         return DeadlockDetector.stuckActions(plan);
+    }
+
+    public CapacityLedger ledger() {
+        return effects.ledger();
     }
 
     public MemoryReview memory() {

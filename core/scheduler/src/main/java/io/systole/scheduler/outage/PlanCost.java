@@ -1,7 +1,6 @@
 package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
-import io.systole.model.Task;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
@@ -163,11 +162,7 @@ public final class PlanCost {
                 && ServingInstances.interchangeableWith(resource).stream()
                         .anyMatch(it ->
                                 (analysis.situation().isServing(it) && !analysis.interrupts(it))
-                                        || starts(it, analysis));
-    }
-
-    private static boolean starts(Primitive resource, ImpactAnalysis analysis) {
-        return analysis.chosen(resource).stream().anyMatch(it -> it.is(Task.START));
+                                        || analysis.starts(it));
     }
 
     /// Whether a clone instance on a drained node has nowhere to go, because each usable node keeps or gets an instance of its
@@ -198,7 +193,7 @@ public final class PlanCost {
                 && !resource.isRemoved()
                 && resource.targetRole() != Role.STOPPED
                 && !mayBeDownForDrain(resource, analysis.situation())
-                && !starts(resource, analysis);
+                && !analysis.starts(resource);
     }
 
     /// Whether the resource may be down on purpose: it has `on-drain=stop`, and some node is in standby.
@@ -212,6 +207,15 @@ public final class PlanCost {
     /// comes first.
     public List<Primitive> avoidableLosses() {
         return Arrays.stream(losses).filter(Loss::isAvoidable).map(Loss::resource).toList();
+    }
+
+    /// Returns those of the avoidable losses that weigh as much as the first.
+    public List<Primitive> greatestAvoidableLosses() {
+        var all = Arrays.stream(losses).filter(Loss::isAvoidable).toList();
+        return all.stream()
+                .takeWhile(it -> Loss.BY_WEIGHT.compare(it, all.getFirst()) == 0)
+                .map(Loss::resource)
+                .toList();
     }
 
     /// Whether this plan is better than the other. With equal losses, the plan with fewer faults costs less.

@@ -2,6 +2,7 @@ package io.systole.scheduler.outage;
 
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import io.systole.scheduler.capacity.CapacityLedger;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Assignment;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Determines what the chosen actions of a plan do: which resources migrate live or are interrupted, and which nodes are fenced.
 final class PlanEffects {
@@ -34,6 +36,8 @@ final class PlanEffects {
 
     /// By node, the starts and migrations that bring a resource there.
     final Map<Node, List<PlannedAction>> arrivals = new HashMap<>();
+
+    private @Nullable CapacityLedger ledger;
 
     private final Set<Node> fenced = new LinkedHashSet<>();
 
@@ -65,6 +69,11 @@ final class PlanEffects {
         return action.is(Task.FENCE) && !action.isUnfencing();
     }
 
+    CapacityLedger ledger() {
+        if (ledger == null) ledger = new CapacityLedger(situation, assignment);
+        return ledger;
+    }
+
     Set<Node> fenced() {
         return fenced;
     }
@@ -81,7 +90,7 @@ final class PlanEffects {
                 : Optional.empty();
     }
 
-    private boolean has(Primitive resource, TaskName task) {
+    boolean has(Primitive resource, TaskName task) {
         for (PlannedAction action : of(resource)) if (action.is(task)) return true;
         return false;
     }

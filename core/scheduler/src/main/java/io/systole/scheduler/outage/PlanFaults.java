@@ -2,6 +2,7 @@ package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.capacity.CapacityLedger;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -9,8 +10,6 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
-import io.systole.scheduler.placement.Utilization;
-import io.systole.scheduler.placement.UtilizationLine;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.situation.NodeCondition;
 import java.util.function.Predicate;
@@ -82,19 +81,15 @@ public record PlanFaults(
     /// Counts the nodes whose capacity is exceeded, unless they only keep what they have. The default placement strategy ignores capacity.
     private static long overfilled(ImpactAnalysis analysis) {
         if (!analysis.situation().inventory().options().countsCapacity()) return 0;
-        return analysis.assignment().utilizationLines().stream()
-                .filter(it ->
-                        it instanceof UtilizationLine.Remaining(Node node, Utilization free)
-                                && gainsLoad(node, analysis)
-                                && free.byName().values().stream().anyMatch(left -> left < 0))
+        return analysis.situation().inventory().nodes().stream()
+                .filter(it -> CapacityLedger.free(it, analysis.ledger().afterPlan(it)).isExceeded())
+                .filter(it -> gainsLoad(it, analysis))
                 .count();
     }
 
     private static boolean gainsLoad(Node node, ImpactAnalysis analysis) {
-        var assignment = analysis.assignment();
-        return analysis.situation().inventory().primitives().stream()
-                .filter(it -> !it.utilization().isEmpty())
-                .filter(it -> assignment.isManaged(it) && assignment.isOn(it, node))
+        return analysis.ledger().afterPlan(node).stream()
+                .filter(it -> !it.utilization().isEmpty() && analysis.assignment().isManaged(it))
                 .map(analysis.situation()::of)
                 .anyMatch(it -> it.failed() || !it.active().contains(node));
     }

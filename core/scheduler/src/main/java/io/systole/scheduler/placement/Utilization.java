@@ -112,6 +112,11 @@ public final class Utilization {
         return true;
     }
 
+    /// Whether this, a free capacity, is negative in any attribute.
+    public boolean isExceeded() {
+        return Arrays.stream(values).anyMatch(it -> it < 0);
+    }
+
     /// Returns a negative number if this has more capacity than the other, that is, if it is greater in more attributes than it
     /// is smaller. The size of the differences does not count.
     public int compareFreeCapacity(Utilization other) {

@@ -20,7 +20,10 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -40,6 +43,7 @@ public final class RestartsAfterBoot {
     private final Constraints constraints;
     private final Needs needs;
     private final InstanceHandover handover;
+    private final Map<BootDependency, Optional<List<Action>>> bootsByDependency = new HashMap<>();
 
     public RestartsAfterBoot(Planning planning, Needs needs) {
         this.draft = planning.draft();
@@ -61,11 +65,14 @@ public final class RestartsAfterBoot {
         Set<Primitive> postponed =
                 PostponedBoots.of(situation, needs, this::isProbed, this::isStopped);
         boolean hasChanged = false;
+        var handedOver = new HashSet<BootDependency>();
         for (Primitive dependant : situation.inventory().primitives()) {
             if (!situation.of(dependant).isActive() && isProbed(dependant))
                 orderProbesBeforeBoots(dependant);
             if (!mayRestart(dependant)) continue;
-            needs.bootDependenciesOf(dependant).forEach(this::handOver);
+            needs.bootDependenciesOf(dependant).stream()
+                    .filter(handedOver::add)
+                    .forEach(this::handOver);
             List<Action> boots = boots(dependant);
             if (boots.isEmpty()
                     || boots.stream()
@@ -129,16 +136,25 @@ public final class RestartsAfterBoot {
     private List<Action> boots(Primitive dependant) {
         var boots = new ArrayList<Action>();
         for (BootDependency dependency : needs.bootDependenciesOf(dependant)) {
-            if (!dependency.isUpWith(it -> situation.of(it).isActive() || !bootsOf(it).isEmpty()))
-                return List.of();
-            for (Primitive down : dependency.down(situation)) boots.addAll(bootsOf(down));
-            if (dependency.isUpWith(situation::isServing)
-                    && !dependency.isUpWith(it ->
-                            !bootsOf(it).isEmpty()
-                                    || (situation.isServing(it) && forcedRestartsOf(it).isEmpty())))
-                for (Primitive part : dependency.primitives()) boots.addAll(forcedRestartsOf(part));
+            var own = bootsByDependency.computeIfAbsent(dependency, this::boots);
+            if (own.isEmpty()) return List.of();
+            boots.addAll(own.get());
         }
         return boots;
+    }
+
+    /// Returns empty if the dependency stays down.
+    private Optional<List<Action>> boots(BootDependency dependency) {
+        if (!dependency.isUpWith(it -> situation.of(it).isActive() || !bootsOf(it).isEmpty()))
+            return Optional.empty();
+        var boots = new ArrayList<Action>();
+        for (Primitive down : dependency.down(situation)) boots.addAll(bootsOf(down));
+        if (dependency.isUpWith(situation::isServing)
+                && !dependency.isUpWith(it ->
+                        !bootsOf(it).isEmpty()
+                                || (situation.isServing(it) && forcedRestartsOf(it).isEmpty())))
+            for (Primitive part : dependency.primitives()) boots.addAll(forcedRestartsOf(part));
+        return Optional.of(boots);
     }
 
     private List<Action> bootsOf(Primitive resource) {

@@ -1,14 +1,12 @@
 package io.systole.scheduler.precedence;
 
 import io.systole.model.Task;
-import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Orders the actions that give up or take the room on a node after those that may change who needs it. Example: `db` displaces
@@ -16,27 +14,40 @@ import java.util.function.Predicate;
 /// down after a clean-up, its probe finds it and aborts the transition, before `web` stops or another VM takes the room of `db`.
 ///
 /// @param isDisplaced whether a resource is displaced, or stops together with one that is
-/// @param arrivals the starts and migrations that bring a resource to a node
-public record RoomOrders(
-        Situation situation,
-        Predicate<Primitive> isDisplaced,
-        Function<Node, List<PlannedAction>> arrivals) {
+public record RoomOrders(Situation situation, Predicate<Primitive> isDisplaced) {
 
     public ActionPlan addedTo(ActionPlan plan) {
         var fencings = plan.chosen().stream().filter(PlannedAction::isFencing).toList();
         var probes = plan.chosen().stream().filter(this::mayFindResource).toList();
         var stops = plan.chosen().stream().filter(this::isDisplacedStop).toList();
         ActionPlan ordered = after(after(plan, fencings, stops), probes, stops);
-        if (probes.isEmpty() || !situation.inventory().options().countsCapacity()) return ordered;
-        // On a node that has just joined, each start waits for a probe anyway.
-        for (Node node : situation.inventory().nodes())
-            if (situation.histories().stream().anyMatch(it -> it.node() == node))
+        var claims = plan.chosen().stream().filter(this::mayClaimRoom).toList();
+        if (claims.isEmpty()) return ordered;
+        // Each arrival on a node with a declared capacity waits for that pseudo-action.
+        for (PlannedAction freed : plan.chosen())
+            if (freed.key().startsWith("load_stopped_"))
                 ordered =
                         after(
                                 ordered,
-                                probes.stream().filter(it -> it.isOn(node)).toList(),
-                                arrivals.apply(node));
+                                claims.stream()
+                                        .filter(it -> it.node().equals(freed.node()))
+                                        .toList(),
+                                List.of(freed));
         return ordered;
+    }
+
+    /// Whether it is the probe of a resource with a utilization that seems to be down, or is looked for after a failed migration.
+    private boolean mayClaimRoom(PlannedAction action) {
+        return isProbe(action)
+                && action.primitive()
+                        .filter(it -> !it.utilization().isEmpty())
+                        .map(situation::of)
+                        .filter(it -> !it.isActive() || it.isLocationUncertain())
+                        .isPresent();
+    }
+
+    private static boolean isProbe(PlannedAction action) {
+        return action.is(Task.MONITOR) && action.intervalMillis() == 0;
     }
 
     private static ActionPlan after(
@@ -48,8 +59,7 @@ public record RoomOrders(
     }
 
     private boolean mayFindResource(PlannedAction action) {
-        return action.is(Task.MONITOR)
-                && action.intervalMillis() == 0
+        return isProbe(action)
                 && action.primitive().filter(it -> !situation.of(it).isActive()).isPresent();
     }
 

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Finds the actions of a plan that are [UrgentWork]: fencings, recoveries, repeated monitors, probes for VMs in doubt, and
 /// shutdowns. [PostponedMigrations] lets voluntary migrations give way to them.
@@ -28,6 +29,7 @@ public final class UrgentActions {
     /// A resource with more failures than this may fail again in each transition. A failed start counts as INFINITY by default.
     static final int MAX_FAILURES = 3;
 
+    private final ImpactAnalysis planned;
     private final Situation situation;
     private final PlanPaths paths;
     private final Map<PlannedAction, UrgentWork> works = new LinkedHashMap<>();
@@ -38,13 +40,14 @@ public final class UrgentActions {
     /// @param planned  all actions that were chosen
     /// @param possible those that can begin in this transition
     public UrgentActions(ImpactAnalysis planned, ActionPlan possible) {
+        this.planned = planned;
         situation = planned.situation();
         paths = new PlanPaths(planned.plan());
         for (PlannedAction action : possible.chosen())
             if (action.isFencing())
                 works.put(
                         action, new UrgentWork.Fencing(action.node().orElseThrow().name().value()));
-        addRecoveries(possible, planned);
+        addRecoveries(possible);
         for (PlannedAction action : possible.chosen())
             if (action.is(Task.MONITOR))
                 urgentMonitor(action).ifPresent(it -> works.put(action, it));
@@ -62,12 +65,12 @@ public final class UrgentActions {
 
     /// Adds the recoveries that can begin in this transition. While a half-done migration is being finished, the recoveries
     /// of failed resources count even if they can't, because they may be left out only until that migration has ended.
-    private void addRecoveries(ActionPlan possible, ImpactAnalysis planned) {
+    private void addRecoveries(ActionPlan possible) {
         Set<PlannedAction> recoveries = Recoveries.find(paths, situation);
         recoveries.addAll(
                 paths.chosen(it ->
                         Recoveries.bringsUp(it)
-                                && isAwaitedForPromotion(it.primitive().orElseThrow(), planned)));
+                                && isAwaitedForPromotion(it.primitive().orElseThrow())));
         // `find` leaves out a failed clone instance while another instance is up. Its recovery is
         // urgent work too, but does not justify postponing a migration.
         for (PlannedAction action : paths.chosen(Recoveries::bringsUp))
@@ -97,7 +100,7 @@ public final class UrgentActions {
     }
 
     /// Whether a resource is down for lack of a promoted instance. A plan can promote this one only after it has started.
-    private boolean isAwaitedForPromotion(Primitive instance, ImpactAnalysis planned) {
+    private boolean isAwaitedForPromotion(Primitive instance) {
         return planned.constraints().all().withThis(instance.top()).stream()
                 .filter(it -> it.primaryRole() == Role.PROMOTED && it.score().isInfinity())
                 .flatMap(it -> it.dependent().primitives().stream())
@@ -178,12 +181,28 @@ public final class UrgentActions {
     public Set<PlannedAction> afterFencingOrMigrationOf(Set<String> vms) {
         var waiting = paths.withSuccessors(paths.chosen(PlannedAction::isFencing));
         waiting.removeIf(PlannedAction::isFencing);
+        // A migration off a host that stays in use may be making the room that others would have to
+        // give up.
+        Predicate<PlannedAction> freesRoom =
+                it -> it.is(Task.STOP) && it.primitive().filter(this::couldKeepRoom).isPresent();
+        var stops = paths.chosen(freesRoom);
+        if (stops.stream().anyMatch(it -> vms.contains(it.primitive().orElseThrow().id())))
+            waiting.addAll(paths.withSuccessors(stops));
         waiting.addAll(
                 paths.withSuccessors(
                         paths.chosen(it ->
                                 it.is(Task.MIGRATE_TO)
                                         && vms.contains(it.primitive().orElseThrow().id()))));
         return waiting;
+    }
+
+    private boolean couldKeepRoom(Primitive resource) {
+        return !resource.utilization().isEmpty()
+                && situation.isServing(resource)
+                && situation.of(resource).active().stream()
+                        .anyMatch(it ->
+                                situation.of(it).isUsable()
+                                        && !planned.assignment().isOn(resource, it));
     }
 
     /// Returns the urgent actions, the actions of failed resources, and all actions that these wait for.

@@ -1,5 +1,6 @@
 package io.systole.scheduler.replanning;
 
+import io.systole.scheduler.capacity.CapacityLedger;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;
@@ -12,8 +13,8 @@ import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.situation.Situation;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /// Finds nodes with enough capacity for a resource. Both the resources that run on a node and those that the plan moves to it
@@ -22,7 +23,8 @@ public final class AvailableNodes {
     private final Situation situation;
     private final Assignment assignment;
     private final RunningResources running;
-    private final Map<Primitive, Node> reserved = new HashMap<>();
+    private final CapacityLedger ledger;
+    private final Map<Primitive, Node> reserved = new LinkedHashMap<>();
     private final Set<Primitive> relocated = new HashSet<>();
     private final Map<Node, Utilization> roomCache = new HashMap<>();
 
@@ -30,6 +32,7 @@ public final class AvailableNodes {
         this.situation = review.situation();
         this.assignment = review.assignment();
         this.running = review.running();
+        this.ledger = review.analysis().ledger();
     }
 
     /// Whether the node can run the resource, leaving aside scores, room and other resources.
@@ -86,21 +89,14 @@ public final class AvailableNodes {
 
     /// Returns the node's free capacity.
     public Utilization room(Node node) {
-        return roomCache.computeIfAbsent(node, this::countRoom);
+        return roomCache.computeIfAbsent(node, _ -> CapacityLedger.free(node, claims(node)));
     }
 
-    private Utilization countRoom(Node node) {
-        Utilization room = Utilization.read(node.utilization());
-        for (Primitive primitive : situation.inventory().primitives())
-            if (countsOn(primitive, node)) room = room.minus(Utilization.neededBy(primitive));
-        return room;
-    }
-
-    private boolean countsOn(Primitive resource, Node node) {
-        if (isRelocated(resource)) return reserved.get(resource) == node;
-        return situation.of(resource).active().contains(node)
-                || assignment.node(resource).filter(node::equals).isPresent()
-                || Optional.ofNullable(reserved.get(resource)).filter(node::equals).isPresent();
+    private Set<Primitive> claims(Node node) {
+        Set<Primitive> claims = ledger.duringPlan(node);
+        claims.removeAll(relocated);
+        for (var it : reserved.entrySet()) if (it.getValue() == node) claims.add(it.getKey());
+        return claims;
     }
 
     /// Whether the node has, or gets, a resource with which this one must not run (a colocation of −INFINITY).
@@ -108,7 +104,7 @@ public final class AvailableNodes {
         for (Colocation colocation : running.colocations(resource)) {
             if (!colocation.score().isMinusInfinity()) continue;
             Resource other = colocation.partnerOf(resource);
-            if (other.primitives().stream().anyMatch(it -> countsOn(it, node))) return true;
+            if (other.primitives().stream().anyMatch(claims(node)::contains)) return true;
         }
         return false;
     }

@@ -109,6 +109,7 @@ final class ImpactJudge {
         if (!restartsInPlace && isOutranked(resource, home))
             return Optional.of(Necessity.OUTRANKED);
         if (dependency.isPresent()) return dependency;
+        if (givesWayToSwitchover(resource)) return Optional.of(Necessity.OUTRANKED);
         if (hasLostPromoted(resource)) return Optional.of(Necessity.DEPENDENCY_GONE);
         if (hasLostPartner(resource)) return Optional.of(Necessity.PARTNER_GONE);
         if (isOrderedToStop(resource)) return Optional.of(Necessity.ORDERED_STOP);
@@ -158,6 +159,25 @@ final class ImpactJudge {
                         .flatMap(this::withStartingDependencies)
                         .anyMatch(it -> place(it).equals(Optional.of(home.name().value())))
                 && higher.stream().anyMatch(this::isInNeed);
+    }
+
+    /// It uses a promoted role that moves, for one of a higher priority that is down and must run with that role.
+    private boolean givesWayToSwitchover(Primitive resource) {
+        var used = new ArrayList<>(needs.promotedFor(resource));
+        promotedPartners(resource).forEach(used::add);
+        used.removeIf(clone ->
+                clone.primitives().stream().allMatch(it -> changes.all(it, Task.DEMOTE).isEmpty()));
+        return facts.primitives().stream()
+                .filter(it -> it.top().priority() > resource.top().priority())
+                .filter(it -> !facts.isHealthy(it) && isStarted(it))
+                .flatMap(this::promotedPartners)
+                .anyMatch(used::contains);
+    }
+
+    private Stream<Resource> promotedPartners(Primitive resource) {
+        return facts.constraints().thisWith(resource).stream()
+                .filter(it -> it.score().isInfinity() && it.primaryRole() == Role.PROMOTED)
+                .map(it -> it.primary());
     }
 
     private Stream<Primitive> withStartingDependencies(Primitive resource) {

@@ -3,12 +3,14 @@ package io.systole.random.continuity;
 import io.systole.cib.Cib;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
-import io.systole.random.continuity.Breach.Promise;
+import io.systole.random.promise.Promise;
+import io.systole.random.promise.Tally;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.transition.TransitionRun;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -19,6 +21,7 @@ public final class Invariants {
     private final PlannedChanges changes;
     private final ImpactJudge judge;
     private final List<Breach> breaches = new ArrayList<>();
+    private final Tally tally = new Tally();
     private final List<NecessaryInterruption> necessaryInterruptions = new ArrayList<>();
 
     /// How a resource really is, which the document may not show.
@@ -56,7 +59,9 @@ public final class Invariants {
         }
     }
 
-    private Invariants(Cib cib, Instant now, Schedule schedule) {
+    private Invariants(Cib cib, Instant now, Schedule schedule, Predicate<String> runsUnseen) {
+        // Each plan is a case of these.
+        EnumSet.range(Promise.MIGRATABLE_KEEPS_RUNNING, Promise.COMPLETE).forEach(tally::count);
         this.facts = DocumentFacts.of(cib, now);
         this.schedule = schedule;
         this.changes = new PlannedChanges(schedule.graph());
@@ -67,24 +72,26 @@ public final class Invariants {
         for (var harm : schedule.violations())
             breaches.add(new Breach(Promise.HARMLESS, harm.step().key(), harm.words()));
         checkCompletion();
-        new PacemakerComparison(cib, now, schedule, facts, judge, changes).check(breaches::add);
+        new PacemakerComparison(cib, now, schedule, facts, judge, changes)
+                .check(tally, runsUnseen, breaches::add);
     }
 
     public static Invariants check(Cib cib, Instant now, Schedule schedule) {
-        return new Invariants(cib, now, schedule);
+        return check(cib, now, schedule, _ -> false);
+    }
+
+    /// @param runsUnseen whether a resource is known to run, although a clean-up has erased its records
+    public static Invariants check(
+            Cib cib, Instant now, Schedule schedule, Predicate<String> runsUnseen) {
+        return new Invariants(cib, now, schedule, runsUnseen);
+    }
+
+    public Tally tally() {
+        return tally;
     }
 
     public List<Breach> breaches() {
         return List.copyOf(breaches);
-    }
-
-    /// Returns the breaches that remain if these resources are known to run, although a clean-up has erased their records.
-    public List<Breach> breachesBeside(Predicate<String> reallyRuns) {
-        return breaches.stream()
-                .filter(it ->
-                        !it.how().equals(PacemakerComparison.LEFT_DOWN)
-                                || !reallyRuns.test(it.resource()))
-                .toList();
     }
 
     public List<NecessaryInterruption> necessaryInterruptions() {

@@ -4,7 +4,9 @@ import io.systole.cib.Cib;
 import io.systole.model.Policy;
 import io.systole.model.Role;
 import io.systole.model.Task;
-import io.systole.random.continuity.Breach.Promise;
+import io.systole.random.promise.Exemption;
+import io.systole.random.promise.Promise;
+import io.systole.random.promise.Tally;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.inventory.Clone;
@@ -22,6 +24,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Never worse than Pacemaker: on the same input, `continuity` stops no healthy resource that the policy `pacemaker` keeps
 /// running or migrates live. Where resources compete for room, it may lose others than Pacemaker, but not more, and that includes
@@ -33,8 +36,6 @@ record PacemakerComparison(
         DocumentFacts facts,
         ImpactJudge judge,
         PlannedChanges changes) {
-    static final String LEFT_DOWN = "left down";
-
     private static final Set<Necessity> EXCEPTIONS =
             EnumSet.of(
                     Necessity.NOT_WANTED,
@@ -78,7 +79,7 @@ record PacemakerComparison(
         }
     }
 
-    void check(Consumer<Breach> breaches) {
+    void check(Tally tally, Predicate<String> runsUnseen, Consumer<Breach> breaches) {
         List<Loss> ours = losses(it -> ourHarm(it).filter(_ -> !isException(it)));
         if (ours.isEmpty()) return;
         var stock = new StockPlan(facts, Scheduler.schedule(cib, now, Policy.PACEMAKER));
@@ -98,24 +99,43 @@ record PacemakerComparison(
         for (Loss loss : ours) {
             Primitive resource = loss.resource();
             if (theirHarm(resource, stock).isPresent()) continue;
-            if (!loss.harm().isStop() && needsSwitchover(resource, stock)) continue;
-            if (needsRestartElsewhere(resource, stock)) continue;
-            if (!loss.harm().isStop()
-                    && judge.needsWhatStaysDown(
-                            resource,
-                            it ->
-                                    ourHarm(it).isPresent()
-                                            && facts.isHealthy(it)
-                                            && isException(it)
-                                            && !(it.top() instanceof Clone))) continue;
-            boolean isTradeOff = facts.competesForRoom(resource) || sparesPartner(loss, stock);
-            boolean isWorse =
-                    isTradeOff
-                            ? losesMore && stock.isPossible()
-                            : loss.harm().isStop() && !stock.usesUnfitHost();
-            if (isWorse && !stock.takesFromUnmanaged() && !startsAfterHandover(loss))
-                breaches.accept(new Breach(Promise.NEVER_WORSE, resource.id(), describe(loss)));
+            boolean isStop = loss.harm().isStop();
+            boolean isTradeOff =
+                    facts.competesForRoom(resource)
+                            || sparesPartner(loss, stock)
+                            || (!isStop && keptPrimaries(resource).findAny().isPresent());
+            if (isTradeOff ? !losesMore : !isStop) continue;
+            tally.broken(Promise.NEVER_WORSE)
+                    .unless(Exemption.CLEANED_UP, () -> !isStop && runsUnseen.test(resource.id()))
+                    .unless(
+                            Exemption.UNSAFE_ALTERNATIVE,
+                            () ->
+                                    (isTradeOff ? !stock.isPossible() : stock.usesUnfitHost())
+                                            || stock.takesFromUnmanaged())
+                    .unless(
+                            Exemption.PROMOTED_ON_DRAINED_HOST,
+                            () -> !isStop && needsSwitchover(resource, stock))
+                    .unless(
+                            Exemption.SHUTDOWN_WITHOUT_ROOM,
+                            () -> needsRestartElsewhere(resource, stock))
+                    .unless(Exemption.DEPENDENCY_DOWN, () -> !isStop && needsException(resource))
+                    .unless(Exemption.HANDOVER, () -> startsAfterHandover(loss))
+                    .orElse(() ->
+                            breaches.accept(
+                                    new Breach(
+                                            Promise.NEVER_WORSE, resource.id(), describe(loss))));
         }
+    }
+
+    /// It depends on a healthy resource that we have to stop, and Pacemaker does not.
+    private boolean needsException(Primitive resource) {
+        return judge.needsWhatStaysDown(
+                resource,
+                it ->
+                        ourHarm(it).isPresent()
+                                && facts.isHealthy(it)
+                                && isException(it)
+                                && !(it.top() instanceof Clone));
     }
 
     /// The room is that of an instance which stays until another one has started, and the next plan starts the resource. No
@@ -158,18 +178,30 @@ record PacemakerComparison(
                         .equals(Optional.of(Harm.ofStop(resource, /* startsAgain= */ false)));
     }
 
-    /// It must run with a promoted instance that we keep where it is, and Pacemaker interrupts a VM for the switchover.
-    private boolean needsSwitchover(Primitive resource, StockPlan stock) {
+    /// Returns the promoted instances that the resource must run with, and that we keep where they are.
+    private Stream<Primitive> keptPrimaries(Primitive resource) {
         return facts.constraints().thisWith(resource.top()).stream()
-                        .filter(it -> it.primaryRole() == Role.PROMOTED)
-                        .flatMap(it -> it.primary().primitives().stream())
-                        .filter(it -> facts.of(it).role() == Role.PROMOTED)
-                        .anyMatch(it -> changes.all(it, Task.DEMOTE).isEmpty())
-                && facts.primitives().stream()
-                        .anyMatch(it ->
-                                theirHarm(it, stock)
-                                        .filter(harm -> harm.compareTo(Harm.VM_RESTARTS) >= 0)
-                                        .isPresent());
+                .filter(it -> it.primaryRole() == Role.PROMOTED)
+                .flatMap(it -> it.primary().primitives().stream())
+                .filter(it -> facts.of(it).role() == Role.PROMOTED)
+                .filter(it -> changes.all(it, Task.DEMOTE).isEmpty());
+    }
+
+    /// Such an instance is on a drained host, and Pacemaker interrupts a VM that uses it for the switchover.
+    private boolean needsSwitchover(Primitive resource, StockPlan stock) {
+        return keptPrimaries(resource)
+                .filter(it -> facts.situation().of(facts.home(it).orElseThrow()).isDrained())
+                .flatMap(this::usersOf)
+                .flatMap(it -> theirHarm(it, stock).stream())
+                .anyMatch(harm -> harm.compareTo(Harm.VM_RESTARTS) >= 0);
+    }
+
+    private Stream<Primitive> usersOf(Primitive instance) {
+        var dependencies = new ResourceDependencies(facts);
+        return facts.primitives().stream()
+                .filter(it ->
+                        dependencies.promotedFor(it).contains(instance.top())
+                                || keptPrimaries(it).anyMatch(instance::equals));
     }
 
     /// Its host shuts down, and Pacemaker makes room for it by restarting a VM of another host.
@@ -195,7 +227,7 @@ record PacemakerComparison(
         return loss.harm().isStop()
                 ? "stopped as "
                         + judge.necessity(loss.resource()).map(Necessity::name).orElse("needless")
-                : LEFT_DOWN;
+                : "left down";
     }
 
     /// The greatest first.

@@ -3,7 +3,7 @@ package io.systole.random.continuity;
 import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.model.Task;
-import io.systole.random.continuity.Breach.Promise;
+import io.systole.random.promise.Promise;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;

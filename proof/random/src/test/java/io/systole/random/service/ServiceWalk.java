@@ -59,8 +59,8 @@ final class ServiceWalk {
     /// The host that does not reach the guests in this round.
     private Optional<NodeName> cutHost = Optional.empty();
 
-    /// Whether there is a further fault in this round. The guests' own host may then have no witness to contradict it.
-    private boolean hasFurtherFault;
+    /// The VMs whose own host may have no witness to contradict it, by a further fault in this round.
+    private final Set<String> deceivable = new HashSet<>();
 
     /// Present in a round in which ports fail.
     private Optional<NetworkFaultJudge> network = Optional.empty();
@@ -304,7 +304,9 @@ final class ServiceWalk {
 
     private void fault(String kind, NodeName host, String vm, Duration length) {
         note("%s: %s, %s on %s, %s".formatted(kind, host, vm, cluster.running().hosts(vm), length));
-        hasFurtherFault |= !List.of("drain", "clean-up").contains(kind);
+        // Only a second witness can tell a cut host from a dead guest.
+        if (kind.matches(".*daemon|lose-power")) deceivable.addAll(vms);
+        else if (kind.matches("kill|suspend|reboot|crash")) deceivable.add(vm);
         switch (kind) {
             case "port" -> {
                 var state =
@@ -365,7 +367,7 @@ final class ServiceWalk {
         // An attempt that has begun before still fails.
         runFor(22, /* seesRecoveries= */ false);
         cutHost = Optional.empty();
-        hasFurtherFault = false;
+        deceivable.clear();
         untilCalm(() ->
                 isWhole() && noted().isEmpty() && vms.stream().allMatch(cluster.checks()::answers));
         vms.forEach(it ->
@@ -419,7 +421,7 @@ final class ServiceWalk {
             else if (restarting.add(vm)) {
                 note("restart of %s on %s".formatted(vm, cluster.running().hosts(vm)));
                 boolean isDeceived =
-                        hasFurtherFault
+                        deceivable.contains(vm)
                                 && cutHost.isPresent()
                                 && cutHost.equals(cluster.running().host(vm));
                 require(dead.contains(vm) || isDeceived, "a healthy guest is restarted: " + vm);

@@ -1,5 +1,7 @@
 package io.systole.random.simulation;
 
+import io.systole.random.promise.Exemption;
+import io.systole.random.promise.Promise;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.SimulatedCluster;
 import java.time.Duration;
@@ -15,7 +17,7 @@ final class CrashJudge {
     /// From the host's report until the VM's agent is called.
     private static final Duration ALLOWANCE = Duration.ofSeconds(3);
 
-    private record Crash(String vm, Instant deadline) {}
+    private record Crash(String vm, Instant deadline, Optional<Exemption> exemption) {}
 
     private final SimulatedCluster cluster;
     private final Layout layout;
@@ -39,10 +41,11 @@ final class CrashJudge {
         if (event.kind() == Event.Kind.WAIT || event.kind() == Event.Kind.SETTLE) return;
         unnoticed = Optional.empty();
         if (event.kind() == Event.Kind.REPORT_FACTS) reportDelay = Optional.of(event.duration(0));
-        if (event.kind() == Event.Kind.CRASH && isPromised(event.text(0)))
-            unnoticed =
-                    reportDelay.map(
-                            it -> new Crash(event.text(0), cluster.now().plus(it).plus(ALLOWANCE)));
+        if (event.kind() != Event.Kind.CRASH || reportDelay.isEmpty() || !isPromised(event.text(0)))
+            return;
+        health.tally.count(Promise.CRASH_NOTICED);
+        Instant deadline = cluster.now().plus(reportDelay.get()).plus(ALLOWANCE);
+        unnoticed = Optional.of(new Crash(event.text(0), deadline, exemption(event.text(0))));
     }
 
     private boolean isPromised(String vm) {
@@ -50,13 +53,18 @@ final class CrashJudge {
                 && !cluster.storage().isAway()
                 && layout.machines().contains(vm)
                 && cluster.running().hosts(vm).size() == 1
-                && cluster.host(cluster.running().hosts(vm).getFirst()).watches(vm)
-                && !health.everFailed.contains(vm)
-                && !health.faulty.contains(vm)
-                && !health.hasStaleFacts
-                && !health.hasUnmanaged
-                && health.unclean.isEmpty()
-                && !layout.blocksOnFailure();
+                && cluster.host(cluster.running().hosts(vm).getFirst()).watches(vm);
+    }
+
+    private Optional<Exemption> exemption(String vm) {
+        if (health.unmanaged.contains(vm)) return Optional.of(Exemption.UNMANAGED);
+        if (health.hasStaleFacts) return Optional.of(Exemption.STALE_FACTS);
+        if (!health.unclean.isEmpty()) return Optional.of(Exemption.FAILED_STOP);
+        return health.everFailed.contains(vm)
+                        || health.faulty.contains(vm)
+                        || layout.blocksOnFailure()
+                ? Optional.of(Exemption.OWN_FAILURE)
+                : Optional.empty();
     }
 
     void called(AgentCall call) {
@@ -65,9 +73,14 @@ final class CrashJudge {
 
     /// To be called before time passes in which nothing changes.
     void passesUntil(Instant next) {
-        unnoticed
-                .filter(it -> next.isAfter(it.deadline()))
-                .ifPresent(it ->
-                        broken.accept("the crash of %s waits for its monitor".formatted(it.vm())));
+        Crash crash = unnoticed.filter(it -> next.isAfter(it.deadline())).orElse(null);
+        if (crash == null) return;
+        unnoticed = Optional.empty();
+        health.tally
+                .broken(Promise.CRASH_NOTICED)
+                .unless(crash.exemption())
+                .orElse(() ->
+                        broken.accept(
+                                "the crash of %s waits for its monitor".formatted(crash.vm())));
     }
 }

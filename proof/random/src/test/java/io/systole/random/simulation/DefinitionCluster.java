@@ -200,7 +200,7 @@ final class DefinitionCluster {
             cluster.cleanUp(vm);
         }
         pass(RECOVERY);
-        if (!judge.hasGivenUp()) vms.forEach(judge::expectCurrent);
+        vms.forEach(judge::expectCurrent);
     }
 
     private void bootAll() {

@@ -47,10 +47,7 @@ final class DefinitionJudge {
         OLD_STATE_IN_WINDOW,
         OLD_STATE_WHILE_HINDERED,
         /// A VM has needed `systole edit` after the faults had ended.
-        LEFT_TO_OPERATOR,
-        /// The agent has missed a guest whose definition was just deleted, and the cluster has started a second one before the
-        /// host could report it. The protocol can't prevent that. Nothing is judged afterwards.
-        HIDDEN_GUEST_STARTED_TWICE
+        LEFT_TO_OPERATOR
     }
 
     /// The changes of one guest's image or state, by their numbers.
@@ -84,7 +81,6 @@ final class DefinitionJudge {
         final Changes states = new Changes();
         Optional<NodeName> host = Optional.empty();
         Instant unhinderedSince = Instant.EPOCH;
-        Instant hiddenAt = Instant.EPOCH;
         int starts;
         int stops;
         boolean isConfigured = true;
@@ -120,10 +116,6 @@ final class DefinitionJudge {
         counts.merge(count, 1, Integer::sum);
     }
 
-    boolean hasGivenUp() {
-        return counts.containsKey(Count.HIDDEN_GUEST_STARTED_TWICE);
-    }
-
     void restored(NodeName host) {
         restored.put(host, cluster.now().plus(SCAN));
     }
@@ -136,23 +128,17 @@ final class DefinitionJudge {
         vms.forEach((name, vm) -> {
             SimulatedGuest guest = definitions.guest(name);
             var counters = cluster.running().counters(name, now);
-            if (hasGivenUp()) return;
-            if (counters.twice() > 0) {
-                if (vm.hiddenAt.plus(SCAN).isBefore(now)) broken.accept(name + " runs twice");
-                count(Count.HIDDEN_GUEST_STARTED_TWICE);
-                return;
-            }
+            if (counters.twice() > 0) broken.accept(name + " runs twice");
             judgeMembership(name, vm, counters.stops());
             if (counters.starts() > vm.starts) judge(name, vm, guest);
             vm.starts = counters.starts();
             Optional<NodeName> host = cluster.running().host(name);
             if (host.isPresent()) {
-                if (definitions.host(host.get()).copies().of(name).isEmpty()) vm.hiddenAt = now;
                 // The helper skips a guest whose definition is missing, or that is not in the
                 // cluster.
                 if (!host.equals(vm.host)
                         || isHindered(host.get())
-                        || vm.hiddenAt.equals(now)
+                        || definitions.host(host.get()).copies().of(name).isEmpty()
                         || !vm.isConfigured) vm.unhinderedSince = now;
                 vm.images.update(guest.writes(), now, vm.unhinderedSince);
                 vm.states.update(guest.state(), now, vm.unhinderedSince);

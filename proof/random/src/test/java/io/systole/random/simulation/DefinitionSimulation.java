@@ -62,7 +62,6 @@ final class DefinitionSimulation {
     void run() {
         judged.apply(Event.Kind.WAIT, 10_000);
         while (cluster.transitions() < TRANSITIONS) {
-            if (judged.judge().hasGivenUp()) return;
             String vm = one(cluster.resources().vms());
             if (cluster.running().host(vm).isEmpty() && random.nextInt(3) > 0) recover(vm);
             NodeName home = cluster.running().host(vm).orElseGet(this::anyHost);

@@ -4,6 +4,8 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.OperationHistories;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import io.systole.random.promise.Exemption;
+import io.systole.random.promise.Promise;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
@@ -12,8 +14,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -39,7 +44,11 @@ final class DelayJudge {
     private final Layout layout;
     private final Health health;
     private final Consumer<String> broken;
-    private final Map<String, Duration> delays = new HashMap<>();
+    private final DeclaredRoom room;
+
+    /// By VM: the time in which it has waited without an excuse, and for each exemption.
+    private final Map<String, Map<Optional<Exemption>, Duration>> delays = new HashMap<>();
+
     private final Map<String, List<Instant>> starts = new HashMap<>();
     private final Map<String, Instant> deathsInMigration = new HashMap<>();
 
@@ -49,7 +58,13 @@ final class DelayJudge {
     /// The drained hosts that were up at the last look.
     private List<NodeName> drained = List.of();
 
-    DelayJudge(SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
+    DelayJudge(
+            SimulatedCluster cluster,
+            Layout layout,
+            Health health,
+            DeclaredRoom room,
+            Consumer<String> broken) {
+        this.room = room;
         this.cluster = cluster;
         this.layout = layout;
         this.health = health;
@@ -100,21 +115,33 @@ final class DelayJudge {
         }
         followDrainedHosts();
         var migrations = new ArrayList<AgentCall>();
+        Optional<Exemption> ofAll = Optional.empty();
         boolean isOnlyMigrating = true;
         for (SimulatedHost host : cluster.hosts())
             for (SimulatedHost.Call running : host.calls()) {
                 checkScript(running);
-                if (running.call().is(Task.MIGRATE_TO) && mayGiveWay(running, host.name()))
+                if (running.call().is(Task.MIGRATE_TO)) {
                     migrations.add(running.call());
-                else isOnlyMigrating = false;
+                    ofAll = ofAll.or(() -> whyItGoesOn(running, host.name()));
+                } else isOnlyMigrating = false;
             }
         if (!health.isSupervised || !isOnlyMigrating || migrations.isEmpty()) return;
         for (String vm : layout.machines())
-            if (isNoticeablyDown(vm)
-                    && !awaitsStrandedPartner(vm)
-                    && !awaitsService(vm)
-                    && migrations.stream().noneMatch(it -> mayNeed(vm, it) || isAheadInQueue(it)))
-                delays.merge(vm, time, Duration::plus);
+            if (cluster.running().hosts(vm).isEmpty() && layout.monitored().contains(vm))
+                delays.computeIfAbsent(vm, _ -> new LinkedHashMap<>())
+                        .merge(ofAll.or(() -> whyItWaits(vm, migrations)), time, Duration::plus);
+    }
+
+    private Optional<Exemption> whyItWaits(String vm, List<AgentCall> migrations) {
+        if (!isNoticeablyDown(vm)) return Optional.of(Exemption.UNNOTICED_CRASH);
+        if (awaitsStrandedPartner(vm)) return Optional.of(Exemption.PARTNER);
+        if (awaitsService(vm) || awaitsLink(vm)) return Optional.of(Exemption.DEPENDENCY_DOWN);
+        return migrations.stream()
+                .flatMap(it -> need(vm, it).stream())
+                .findFirst()
+                .or(() ->
+                        Optional.of(Exemption.QUEUED)
+                                .filter(_ -> migrations.stream().anyMatch(this::isAheadInQueue)));
     }
 
     /// A VM with `on-drain=stop`, and what depends on it, can't be recovered before its host has shut down.
@@ -127,14 +154,31 @@ final class DelayJudge {
     void called(AgentCall call) {
         if (!call.is(Task.START)) return;
         health.unwatched.remove(call.resource());
-        Duration delay = delays.remove(call.resource());
+        var waited =
+                Objects.requireNonNullElse(
+                        delays.remove(call.resource()), Map.<Optional<Exemption>, Duration>of());
+        boolean isFirst = !starts.containsKey(call.resource());
         List<Instant> earlier = starts.computeIfAbsent(call.resource(), _ -> new ArrayList<>());
         earlier.removeIf(it -> it.plus(MEMORY).isBefore(cluster.now()));
         earlier.add(cluster.now());
-        if (delay != null && earlier.size() <= MOST_STARTS && delay.compareTo(ALLOWANCE) > 0)
-            broken.accept(
-                    "%s was down for %d s longer than in an idle cluster"
-                            .formatted(call.resource(), delay.toSeconds()));
+        if (!health.isSupervised
+                || !layout.machines().contains(call.resource())
+                || (isFirst && waited.isEmpty())) return;
+        Duration total = waited.values().stream().reduce(Duration.ZERO, Duration::plus);
+        Duration unexcused = waited.getOrDefault(Optional.<Exemption>empty(), Duration.ZERO);
+        health.tally
+                .judge(Promise.TIMELY_RECOVERY, total.compareTo(ALLOWANCE) <= 0)
+                .unless(
+                        waited.entrySet().stream()
+                                .filter(it -> it.getKey().isPresent())
+                                .max(Map.Entry.comparingByValue())
+                                .flatMap(Map.Entry::getKey)
+                                .filter(_ -> unexcused.compareTo(ALLOWANCE) <= 0))
+                .unless(Exemption.KEEPS_FAILING, () -> earlier.size() > MOST_STARTS)
+                .orElse(() ->
+                        broken.accept(
+                                "%s was down for %d s longer than in an idle cluster"
+                                        .formatted(call.resource(), unexcused.toSeconds())));
     }
 
     private void checkScript(SimulatedHost.Call running) {
@@ -150,12 +194,23 @@ final class DelayJudge {
                             .formatted(call.action(), call.resource(), length.toSeconds()));
     }
 
-    /// It copies, its host has no deadline, and the DC that began it still waits for it.
-    private boolean mayGiveWay(SimulatedHost.Call migration, NodeName source) {
-        return !health.leaving.contains(source)
-                && !health.unclean.contains(source)
-                && !health.hanging.contains(migration.call().resource())
-                && migration.began().isAfter(health.lastControllerLoss);
+    /// A migration gives way if it copies, its host has no deadline, and the DC that began it still waits for it.
+    private Optional<Exemption> whyItGoesOn(SimulatedHost.Call migration, NodeName source) {
+        // With capacities, it may make room for a VM of such a host.
+        if (cannotWait(source)
+                || (room.isInForce()
+                        && layout.machines().stream()
+                                .flatMap(it -> cluster.running().hosts(it).stream())
+                                .anyMatch(this::cannotWait)))
+            return Optional.of(Exemption.MIGRATION_CANNOT_WAIT);
+        return health.hanging.contains(migration.call().resource())
+                        || !migration.began().isAfter(health.lastControllerLoss)
+                ? Optional.of(Exemption.MIGRATION_CANNOT_BE_ABORTED)
+                : Optional.empty();
+    }
+
+    private boolean cannotWait(NodeName host) {
+        return health.leaving.contains(host) || health.unclean.contains(host);
     }
 
     private boolean isNoticeablyDown(String vm) {
@@ -169,7 +224,8 @@ final class DelayJudge {
         return health.hasStartLimit
                 && layout.singles().stream()
                         .anyMatch(it ->
-                                cluster.running().hosts(it).isEmpty() && mayNeed(it, migration));
+                                cluster.running().hosts(it).isEmpty()
+                                        && need(it, migration).isPresent());
     }
 
     /// An idle cluster waits as long for the service of a dependency.
@@ -181,6 +237,18 @@ final class DelayJudge {
                         .filter(it -> it.then().equals(vm))
                         .anyMatch(
                                 it -> it.firsts().stream().anyMatch(cluster.services()::isAwaited));
+    }
+
+    /// The copies of its disk are disconnected, and it may start only on the one that has its writes.
+    private boolean awaitsLink(String vm) {
+        return layout.disks().stream()
+                .filter(it -> it.machine().equals(vm) && it.promoted())
+                .map(Layout.Disk::resource)
+                .anyMatch(disk -> {
+                    List<NodeName> copies = cluster.running().hosts(disk);
+                    return copies.stream()
+                            .anyMatch(it -> cluster.storage().isCut(disk, copies.getFirst(), it));
+                });
     }
 
     /// It can't start on a drained or banned host, where a VM that it may have to run with stays after a failed migration.
@@ -206,19 +274,48 @@ final class DelayJudge {
                         .anyMatch(it -> it.then().equals(vm) && it.firsts().contains(first));
     }
 
-    /// The migration may make room for the VM, or take another VM off storage that has failed. A VM also waits for
-    /// as long as a dependency does that is down. One whose start has failed holds up no request for its dependency.
-    private boolean mayNeed(String vm, AgentCall migration) {
-        return layout.hasUtilization()
-                || (health.failedStarts.contains(vm) && isOrderedAfter(vm, migration.resource()))
-                || layout.arePartners(vm, migration.resource())
-                || layout.disks().stream()
-                        .anyMatch(it ->
-                                it.machine().equals(migration.resource())
-                                        && health.everFailed.contains(it.resource()))
-                || orders().filter(it -> it.then().equals(vm))
-                        .map(Dependency::first)
-                        .anyMatch(it ->
-                                cluster.running().hosts(it).isEmpty() && mayNeed(it, migration));
+    /// The migration may make room for the VM, or take another VM off storage that has failed. A VM also waits for as long as
+    /// a mandatory dependency does that is down. One whose start has failed holds up no request for its dependency.
+    private Optional<Exemption> need(String vm, AgentCall migration) {
+        String migrating = migration.resource();
+        if (room.isInForce() && cluster.hosts().stream().noneMatch(it -> canStartOn(it, vm)))
+            return Optional.of(Exemption.NO_ROOM);
+        if (health.failedStarts.contains(vm) && isOrderedAfter(vm, migrating))
+            return Optional.of(Exemption.KEEPS_FAILING);
+        if (layout.arePartners(vm, migrating)) return Optional.of(Exemption.PARTNER);
+        if (layout.disks().stream()
+                .anyMatch(it ->
+                        it.machine().equals(migrating)
+                                && health.everFailed.contains(it.resource())))
+            return Optional.of(Exemption.MIGRATION_CANNOT_WAIT);
+        return Stream.concat(
+                        layout.dependencies().stream()
+                                .filter(it -> it.then().equals(vm))
+                                .map(Dependency::first),
+                        layout.redundantDependencies().stream()
+                                .filter(it -> it.then().equals(vm))
+                                .filter(it -> it.firsts().stream().allMatch(this::isDown))
+                                .flatMap(it -> it.firsts().stream()))
+                .filter(this::isDown)
+                .flatMap(it -> need(it, migration).stream())
+                .findFirst();
+    }
+
+    private boolean isDown(String resource) {
+        return cluster.running().hosts(resource).isEmpty();
+    }
+
+    /// Whether the host could start the resource now: it has the room and the storage, and nothing there speaks against it.
+    private boolean canStartOn(SimulatedHost host, String resource) {
+        NodeName name = host.name();
+        var place = new Health.Place(resource, name);
+        return health.isOpen(host, resource)
+                && room.surelyFits(resource, name)
+                && !health.undefined.contains(place)
+                && !health.failedOn.contains(place)
+                && !layout.hasPartner(resource)
+                && layout.disks().stream()
+                        .filter(it -> it.machine().equals(resource))
+                        .allMatch(it -> it.serves(name, cluster.running()));
     }
 }

@@ -3,6 +3,9 @@ package io.systole.random.simulation;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import io.systole.random.promise.Exemption;
+import io.systole.random.promise.Promise;
+import io.systole.random.promise.Tally;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.SimulatedCluster;
 import java.util.ArrayList;
@@ -58,8 +61,10 @@ final class DependencyJudge {
         }
         booted.forEach(outdated::remove);
         for (Dependency it : layout.dependencies())
-            if (it.restarts() && booted.contains(it.first()) && !seemsUnused(it))
-                noteBoot(it.first(), it.then());
+            if (it.restarts() && booted.contains(it.first()))
+                judgeBoot(it.then())
+                        .unless(Exemption.ERASED_STORAGE_FAILURE, () -> seemsUnused(it))
+                        .orElse(() -> outdated.put(it.then(), it.first()));
         booted.forEach(health.erased::remove);
         for (Health.Place it : List.copyOf(stopping))
             if (!cluster.running().runs(it.resource(), it.host())) {
@@ -79,10 +84,15 @@ final class DependencyJudge {
     private void update(Dependency.OnAny dependency) {
         Optional<String> first = dependency.firsts().stream().filter(this::runs).findFirst();
         if (first.isEmpty()) down.add(dependency);
-        else if (down.remove(dependency)
-                && dependency.firsts().stream().noneMatch(health::mayBeFrozen)
-                && !isBelieved(dependency)
-                && !startedAsSpare.contains(dependency)) noteBoot(first.get(), dependency.then());
+        else if (down.remove(dependency))
+            judgeBoot(dependency.then())
+                    .unless(
+                            Exemption.PAUSED_COPY,
+                            () -> dependency.firsts().stream().anyMatch(health::mayBeFrozen))
+                    .unless(
+                            Exemption.OUTAGE_NOT_SEEN,
+                            () -> isBelieved(dependency) || startedAsSpare.contains(dependency))
+                    .orElse(() -> outdated.put(dependency.then(), first.get()));
     }
 
     /// No constraint asks for a restart, and the cluster sees only a VM that runs without this storage.
@@ -95,9 +105,13 @@ final class DependencyJudge {
         return believed.stream().anyMatch(it -> dependency.firsts().contains(it.resource()));
     }
 
-    private void noteBoot(String first, String then) {
-        if (runs(then) && !isOutOfSight(then) && !health.hasUnmanaged && health.unclean.isEmpty())
-            outdated.put(then, first);
+    /// The dependant should be down when its dependency boots. If it is not, its restart is still due.
+    private Tally.Case judgeBoot(String then) {
+        return health.tally
+                .judge(Promise.DEPENDANT_RESTARTS, !runs(then))
+                .unless(Exemption.HIDDEN_GUEST, () -> isOutOfSight(then))
+                .unless(Exemption.UNMANAGED, () -> health.isKeptByUnmanaged(then, layout))
+                .unless(Exemption.FAILED_STOP, () -> !health.unclean.isEmpty());
     }
 
     private boolean isOutOfSight(String vm) {
@@ -126,11 +140,18 @@ final class DependencyJudge {
     }
 
     void atRest() {
-        outdated.forEach((then, first) -> {
-            if (!health.hasUnmanaged && !layout.blocksOnFailure() && canStart(then))
-                broken.accept(
-                        "%s has booted anew, but its dependant %s has not".formatted(first, then));
-        });
+        for (String then : List.copyOf(outdated.keySet())) {
+            if (!canStart(then)) continue;
+            String first = outdated.remove(then);
+            health.tally
+                    .broken(Promise.DEPENDANT_RESTARTS)
+                    .unless(Exemption.UNMANAGED, () -> health.isKeptByUnmanaged(then, layout))
+                    .unless(Exemption.OWN_FAILURE, layout::blocksOnFailure)
+                    .orElse(() ->
+                            broken.accept(
+                                    "%s has booted anew, but its dependant %s has not"
+                                            .formatted(first, then)));
+        }
     }
 
     private boolean canStart(String resource) {

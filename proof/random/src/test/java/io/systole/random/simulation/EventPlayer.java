@@ -91,10 +91,13 @@ record EventPlayer(
                 change(it -> ban.in(it, event.text(0)));
             }
             case UNMANAGE -> {
-                health.hasUnmanaged = true;
+                List<String> parts = ResourceSettings.primitives(cluster.document(), event.text(0));
+                health.unmanaged.addAll(parts);
+                parts.forEach(health.released::remove);
                 change(it -> ResourceSettings.managed(it, event.text(0), false));
             }
             case RELEASE_ALL -> {
+                health.released.addAll(health.unmanaged);
                 for (String resource : layout.resources())
                     change(it ->
                             ResourceSettings.managed(
@@ -288,7 +291,7 @@ record EventPlayer(
             if (health.everFailed.contains(vm)
                     && cluster.running().hosts(vm).isEmpty()
                     && hasPausedCopy(vm)
-                    && (health.hasUnmanaged
+                    && (health.unmanaged.contains(vm)
                             || health.forgotten.contains(vm)
                             || OperationHistories.of(cluster.document()).migrations(vm).stream()
                                     .noneMatch(RecordedMigration::hasFailed)))

@@ -7,6 +7,8 @@ import io.systole.control.cluster.report.HostPlatform;
 import io.systole.model.Behavior;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import io.systole.random.promise.Exemption;
+import io.systole.random.promise.Promise;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
 import io.systole.simulated.SimulatedCluster;
@@ -22,6 +24,7 @@ final class HardwareJudge {
     private final Layout layout;
     private final Health health;
     private final Hardware hardware;
+    private final DeclaredRoom room;
     private final Consumer<String> broken;
     private Element planned = Element.of("cib");
 
@@ -33,11 +36,13 @@ final class HardwareJudge {
             Layout layout,
             Health health,
             Hardware hardware,
+            DeclaredRoom room,
             Consumer<String> broken) {
         this.cluster = cluster;
         this.layout = layout;
         this.health = health;
         this.hardware = hardware;
+        this.room = room;
         this.broken = broken;
     }
 
@@ -88,22 +93,48 @@ final class HardwareJudge {
                 && hasReported(target, HostPlatform.ATTRIBUTE))
             broken.accept(
                     "%s migrates to %s, whose processor lacks its features".formatted(vm, target));
-        boolean isVoluntary =
-                !health.unclean.contains(source)
-                        && !health.leaving.contains(source)
-                        && !(isEmergency && isBound(vm))
-                        && !mayRepairColocation(vm)
-                        && !isSeparatedByService(vm, source)
-                        && layout.disks().stream()
-                                .noneMatch(it ->
-                                        it.machine().equals(vm)
-                                                && (health.everFaulty.contains(it.resource())
-                                                        || health.everFailed.contains(
-                                                                it.resource())));
-        if (isVoluntary
-                && hasReported(target, MemoryReport.ATTRIBUTE)
-                && !hardware.fits(vm, target))
-            broken.accept("%s overfills %s".formatted(vm, target));
+        arrives(vm, source, target);
+        if (!hasReported(target, MemoryReport.ATTRIBUTE) || room.isInForce()) return;
+        // A host that can't wait sends its VMs to the one that lacks the least.
+        if (cannotWait(source)) return;
+        health.tally
+                .judge(Promise.FITS_MEASURED, hardware.fits(vm, target))
+                .unless(Exemption.MIGRATION_CANNOT_WAIT, () -> hasFailedDisk(vm))
+                .unless(
+                        Exemption.PARTNER,
+                        () ->
+                                (isEmergency && isBound(vm))
+                                        || mayRepairColocation(vm)
+                                        || isSeparatedByService(vm, source))
+                .orElse(() -> broken.accept("%s overfills %s".formatted(vm, target)));
+    }
+
+    /// @param source the host itself for a start
+    void arrives(String resource, NodeName source, NodeName host) {
+        if (!room.isInForce() || cluster.running().runs(resource, host)) return;
+        health.tally
+                .judge(Promise.FITS_DECLARED, room.fits(resource, host))
+                .unless(Exemption.MIGRATION_CANNOT_WAIT, () -> cannotWait(source))
+                .unless(
+                        Exemption.HIDDEN_GUEST,
+                        () ->
+                                cluster.running().on(host).stream()
+                                        .anyMatch(it ->
+                                                health.undefined.contains(
+                                                        new Health.Place(it, host))))
+                .orElse(() ->
+                        broken.accept("%s exceeds the capacity of %s".formatted(resource, host)));
+    }
+
+    private boolean cannotWait(NodeName host) {
+        return health.unclean.contains(host) || health.leaving.contains(host);
+    }
+
+    private boolean hasFailedDisk(String vm) {
+        return layout.disks().stream()
+                .filter(it -> it.machine().equals(vm))
+                .map(Layout.Disk::resource)
+                .anyMatch(it -> health.everFaulty.contains(it) || health.everFailed.contains(it));
     }
 
     /// Whether the VM may have to move for the sake of another resource.

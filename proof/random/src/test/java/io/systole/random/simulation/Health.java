@@ -2,7 +2,10 @@ package io.systole.random.simulation;
 
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.random.promise.Tally;
+import io.systole.simulated.SimulatedHost;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -10,6 +13,8 @@ import java.util.Set;
 
 /// What has really gone wrong in a cluster. The judges excuse only what follows from it.
 final class Health {
+    final Tally tally = new Tally();
+
     /// Resources that have crashed or failed since their last start.
     final Set<String> faulty = new HashSet<>();
 
@@ -24,6 +29,9 @@ final class Health {
     record Place(String resource, NodeName host) {}
 
     final Set<Place> banned = new HashSet<>();
+
+    /// Where a resource has failed so that it may be banned: in a start, or at all if it has a `migration-threshold`.
+    final Set<Place> failedOn = new HashSet<>();
 
     /// Each migration there fails.
     final Set<Place> incompatible = new HashSet<>();
@@ -70,8 +78,14 @@ final class Health {
     /// Whether the hosts report their facts without delay.
     boolean hasPromptFacts;
 
-    /// Whether a resource has been set to unmanaged.
-    boolean hasUnmanaged;
+    /// The primitives that are unmanaged, or were until the cluster was last at rest.
+    final Set<String> unmanaged = new HashSet<>();
+
+    /// Those of them that are managed again.
+    final Set<String> released = new HashSet<>();
+
+    /// When each resource was last started, stopped, promoted or migrated.
+    final Map<String, Instant> lastChanges = new HashMap<>();
 
     /// Hosts that have lost their power, which the plan under way may not know.
     final Set<NodeName> disturbed = new HashSet<>();
@@ -112,5 +126,31 @@ final class Health {
     /// Whether a paused copy may pass for the VM.
     boolean mayBeFrozen(String vm) {
         return frozen.contains(vm) && !isReported(vm);
+    }
+
+    /// Whether the resource is unmanaged, or something that it needs.
+    boolean needsUnmanaged(String resource, Layout layout) {
+        return !unmanaged.isEmpty()
+                && !Collections.disjoint(unmanaged, layout.withNeeded(resource));
+    }
+
+    /// Whether the resource is unmanaged, or something that needs it, so that it can't be stopped.
+    boolean isKeptByUnmanaged(String resource, Layout layout) {
+        return unmanaged.stream().anyMatch(it -> layout.withNeeded(it).contains(resource));
+    }
+
+    /// Whether the host is up, and neither a request nor a failed stop keeps the resource away from it.
+    boolean isOpen(SimulatedHost host, String resource) {
+        NodeName name = host.name();
+        return host.isUp()
+                && !drained.contains(name)
+                && !leaving.contains(name)
+                && !unclean.contains(name)
+                && !banned.contains(new Place(resource, name));
+    }
+
+    void atRest() {
+        unmanaged.removeAll(released);
+        released.clear();
     }
 }

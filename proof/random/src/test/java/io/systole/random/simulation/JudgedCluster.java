@@ -68,6 +68,7 @@ final class JudgedCluster {
     private final StorageJudge storage;
     private final PowerJudge power;
     private final Hardware hardware;
+    private final DeclaredRoom room;
     private final HardwareJudge sizes;
     private final EventPlayer player;
     private final ScriptRecorder recorder;
@@ -91,16 +92,17 @@ final class JudgedCluster {
                         configuration,
                         SimulatedCluster.Setup.usual(pace).with(this::called).with(this::decide));
         TrueStorage.in(configuration).forEach((vm, it) -> cluster.storage().putDisks(vm, it.id()));
+        room = new DeclaredRoom(cluster, layout, configuration);
         operations = new OperationJudge(layout, cluster.running(), health, this::broken);
         events = new EventJudge(cluster, health, this::broken);
         status = new StatusJudge(cluster, layout, health, this::pass, this::broken);
         timeline = new TimelineJudge(cluster, layout, health, this::broken);
         dependencies = new DependencyJudge(cluster, layout, health, this::broken);
-        delays = new DelayJudge(cluster, layout, health, this::broken);
+        delays = new DelayJudge(cluster, layout, health, room, this::broken);
         crashes = new CrashJudge(cluster, layout, health, this::broken);
         hardware = new Hardware(cluster, layout);
-        sizes = new HardwareJudge(cluster, layout, health, hardware, this::broken);
-        requests = new RequestJudge(cluster, layout, health, hardware, this::broken);
+        sizes = new HardwareJudge(cluster, layout, health, hardware, room, this::broken);
+        requests = new RequestJudge(cluster, layout, health, hardware, room, this::broken);
         storage = new StorageJudge(cluster, health, this::broken);
         power = new PowerJudge(cluster, layout, health, this::broken);
         checks = new CheckJudge(cluster, this::broken);
@@ -115,6 +117,10 @@ final class JudgedCluster {
 
     Layout layout() {
         return layout;
+    }
+
+    DeclaredRoom room() {
+        return room;
     }
 
     Health health() {
@@ -160,7 +166,7 @@ final class JudgedCluster {
         advance(cluster.nextEvent());
         leaving.forEach((vm, host) -> {
             if (!cluster.host(host).isUp() && carriedOut.filter(it -> it.isGone(host)).isEmpty())
-                broken("%s has shut down while %s ran there".formatted(host, vm));
+                operations.leftBehind(vm, host);
         });
         recorder.stepped();
         operations.checkEffects(cluster.now());
@@ -178,6 +184,7 @@ final class JudgedCluster {
         checks.atRest();
         dependencies.atRest();
         power.atRest();
+        health.atRest();
         transitionsAtRest = cluster.transitions();
         recorder.add(Event.of(Event.Kind.SETTLE), cluster.now());
         return Progress.AT_REST;
@@ -223,7 +230,7 @@ final class JudgedCluster {
         storage.update();
         power.update();
         dependencies.update();
-        requests.checkShutdowns();
+        requests.update();
     }
 
     private long members() {
@@ -369,12 +376,12 @@ final class JudgedCluster {
                 Invariants.check(
                         complete == cib.root() ? cib : CibReader.fromTree(complete, cib),
                         now,
-                        decision.schedule());
-        var breaches =
-                found.breachesBeside(it ->
-                        !cluster.running().hosts(it).isEmpty()
-                                && ActiveOnHost.hosts(cib.root(), it).isEmpty());
-        if (!breaches.isEmpty()) broken("the plan: " + breaches);
+                        decision.schedule(),
+                        it ->
+                                !cluster.running().hosts(it).isEmpty()
+                                        && ActiveOnHost.hosts(cib.root(), it).isEmpty());
+        health.tally.add(found.tally());
+        if (!found.breaches().isEmpty()) broken("the plan: " + found.breaches());
         log.add(() -> "planned: " + describe(decision, found));
         return new Plan(decision.graph(), Optional.of(found));
     }
@@ -403,6 +410,7 @@ final class JudgedCluster {
         power.called(call, host);
         if (call.is(Task.START)) {
             disksOf(resource).forEach(it -> storage.starts(it, host, plannedAt));
+            sizes.arrives(resource, host, host);
             hardware.started(resource, host);
             health.unawaited.remove(resource);
             health.failedStops.remove(resource);
@@ -426,11 +434,17 @@ final class JudgedCluster {
     /// Notes in [Health] what follows from a call.
     private void note(AgentCall call, NodeName host, Optional<Fault> fault, boolean departs) {
         String resource = call.resource();
+        if (call.action().changesState()) health.lastChanges.put(resource, cluster.now());
         if (fault.isPresent()) health.everFailed.add(resource);
         boolean isUndefined = health.undefined.contains(new Health.Place(resource, host));
         if (call.is(Task.START) && isUndefined) health.everFaulty.add(resource);
         if (call.is(Task.START) && (isUndefined || fault.isPresent()))
             health.failedStarts.add(resource);
+        if ((call.is(Task.START) && (isUndefined || fault.isPresent()))
+                || (call.is(Task.STOP)
+                        && health.faulty.contains(resource)
+                        && hasThreshold(resource)))
+            health.failedOn.add(new Health.Place(resource, host));
         if (call.is(Task.MIGRATE_TO)) health.hanging.remove(resource);
         if (call.is(Task.MIGRATE_TO) && fault.orElse(null) instanceof Fault.Hangs)
             health.hanging.add(resource);
@@ -468,6 +482,10 @@ final class JudgedCluster {
                         it.machine().equals(vm)
                                 && ResourceSettings.value(configuration, vm, "uses-storage")
                                         .isEmpty());
+    }
+
+    private boolean hasThreshold(String resource) {
+        return ResourceSettings.value(configuration, resource, "migration-threshold").isPresent();
     }
 
     private static boolean isCrash(Fault fault) {

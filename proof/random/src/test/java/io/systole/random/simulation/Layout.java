@@ -1,8 +1,14 @@
 package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.simulated.ActualResources;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// What the judges need to know of a configuration. It is read from the XML without the product's help, so it understands only
@@ -40,7 +46,12 @@ record Layout(
     /// A cloned resource, or a part of its [TrueStorage], that a VM uses on its host.
     ///
     /// @param colocated the VM can't run on a host without it
-    record Disk(String machine, String resource, boolean promoted, boolean colocated) {}
+    record Disk(String machine, String resource, boolean promoted, boolean colocated) {
+        boolean serves(NodeName host, ActualResources running) {
+            Role role = running.role(resource, host);
+            return promoted ? role == Role.PROMOTED : role != Role.STOPPED;
+        }
+    }
 
     static Layout of(Element document) {
         List<Element> tops =
@@ -86,6 +97,20 @@ record Layout(
 
     boolean hasPartner(String resource) {
         return partners.stream().anyMatch(it -> it.contains(resource));
+    }
+
+    /// Returns the resource and all that it needs or must run with, also indirectly.
+    Set<String> withNeeded(String resource) {
+        var found = new LinkedHashSet<>(List.of(resource));
+        for (int before = 0; before < found.size(); ) {
+            before = found.size();
+            for (Dependency it : dependencies) if (found.contains(it.then())) found.add(it.first());
+            for (Dependency.OnAny it : redundantDependencies)
+                if (found.contains(it.then())) found.addAll(it.firsts());
+            for (Disk it : disks) if (found.contains(it.machine())) found.add(it.resource());
+            for (List<String> it : partners) if (!Collections.disjoint(it, found)) found.addAll(it);
+        }
+        return found;
     }
 
     boolean arePartners(String one, String other) {

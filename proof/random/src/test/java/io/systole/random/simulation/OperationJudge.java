@@ -1,9 +1,10 @@
 package io.systole.random.simulation;
 
 import io.systole.model.NodeName;
-import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.random.continuity.Invariants;
+import io.systole.random.promise.Exemption;
+import io.systole.random.promise.Promise;
 import io.systole.simulated.ActualResources;
 import io.systole.simulated.AgentCall;
 import java.time.Instant;
@@ -27,6 +28,9 @@ final class OperationJudge {
     private final Set<String> interrupted = new HashSet<>();
 
     private final Map<String, Integer> stops = new HashMap<>();
+
+    /// The VMs that have been seen on a host which shuts down.
+    private final Set<Health.Place> toLeave = new HashSet<>();
 
     OperationJudge(Layout layout, ActualResources running, Health health, Consumer<String> broken) {
         this.layout = layout;
@@ -63,13 +67,23 @@ final class OperationJudge {
     /// The VMs that must be gone before their host shuts down. One that is left behind would run on, unknown to the cluster.
     Map<String, NodeName> machinesOnLeavingHosts() {
         var hosts = new TreeMap<String, NodeName>();
-        if (health.hasUnmanaged || health.leaving.isEmpty()) return hosts;
+        if (health.leaving.isEmpty()) return hosts;
         for (String vm : layout.machines())
-            if (!health.faulty.contains(vm))
-                running.host(vm)
-                        .filter(health.leaving::contains)
-                        .ifPresent(host -> hosts.put(vm, host));
+            running.host(vm).filter(health.leaving::contains).ifPresent(it -> hosts.put(vm, it));
+        hosts.forEach((vm, host) -> {
+            if (toLeave.add(new Health.Place(vm, host)))
+                health.tally.count(Promise.NOTHING_LEFT_BEHIND);
+        });
         return hosts;
+    }
+
+    void leftBehind(String vm, NodeName host) {
+        health.tally
+                .broken(Promise.NOTHING_LEFT_BEHIND)
+                .unless(Exemption.UNMANAGED, () -> health.isKeptByUnmanaged(vm, layout))
+                .unless(Exemption.OWN_FAILURE, () -> health.faulty.contains(vm))
+                .orElse(() ->
+                        broken.accept("%s has shut down while %s ran there".formatted(host, vm)));
     }
 
     /// A healthy VM that runs on one node may be stopped only for a reason that is true.
@@ -99,26 +113,40 @@ final class OperationJudge {
     private void checkDisk(
             Layout.Disk disk, AgentCall call, NodeName host, Optional<Invariants> plan) {
         String machine = disk.machine();
-        if (hasFailedUpTo(disk) || !running.runs(machine, host)) return;
-        boolean takesAway =
-                call.resource().equals(disk.resource())
-                        && (call.is(Task.STOP) || call.is(Task.DEMOTE))
-                        && serves(disk, host);
-        // A VM that has failed already is believed when it says "not running".
-        boolean seemsGone = health.faulty.contains(machine) && health.alarms.containsKey(machine);
-        if (takesAway
-                && !seemsGone
-                && plan.filter(it -> it.mayEnd(machine, host, hasFailedDisk(machine))).isEmpty())
-            broken.accept(
-                    "%s of %s beneath %s on %s"
-                            .formatted(call.action(), disk.resource(), machine, host));
-        boolean leaves =
-                call.resource().equals(machine) && call.is(Task.MIGRATE_TO) && disk.colocated();
-        var target = call.partner().filter(it -> leaves && !health.disturbed.contains(it));
-        if (target.isPresent() && !serves(disk, target.get()))
-            broken.accept(
-                    "%s migrates to %s without %s"
-                            .formatted(machine, target.get(), disk.resource()));
+        if (!running.runs(machine, host)) return;
+        if (call.resource().equals(disk.resource())
+                && (call.is(Task.STOP) || call.is(Task.DEMOTE))
+                && disk.serves(host, running))
+            health.tally
+                    .judge(
+                            Promise.STORAGE_KEPT,
+                            plan.filter(it -> it.mayEnd(machine, host, hasFailedDisk(machine)))
+                                    .isPresent())
+                    .unless(Exemption.OWN_FAILURE, () -> hasFailedUpTo(disk) || seemsGone(machine))
+                    .orElse(() ->
+                            broken.accept(
+                                    "%s of %s beneath %s on %s"
+                                            .formatted(
+                                                    call.action(),
+                                                    disk.resource(),
+                                                    machine,
+                                                    host)));
+        NodeName target = call.partner().orElse(host);
+        if (call.resource().equals(machine) && call.is(Task.MIGRATE_TO) && disk.colocated())
+            health.tally
+                    .judge(Promise.STORAGE_KEPT, disk.serves(target, running))
+                    .unless(
+                            Exemption.OWN_FAILURE,
+                            () -> hasFailedUpTo(disk) || health.disturbed.contains(target))
+                    .orElse(() ->
+                            broken.accept(
+                                    "%s migrates to %s without %s"
+                                            .formatted(machine, target, disk.resource())));
+    }
+
+    /// A VM that has failed already is believed when it says "not running".
+    private boolean seemsGone(String machine) {
+        return health.faulty.contains(machine) && health.alarms.containsKey(machine);
     }
 
     /// The disk itself, or a member before it in its group.
@@ -135,10 +163,5 @@ final class OperationJudge {
         return disks.stream()
                 .anyMatch(it ->
                         it.machine().equals(machine) && health.everFailed.contains(it.resource()));
-    }
-
-    private boolean serves(Layout.Disk disk, NodeName host) {
-        Role role = running.role(disk.resource(), host);
-        return disk.promoted() ? role == Role.PROMOTED : role != Role.STOPPED;
     }
 }

@@ -3,6 +3,8 @@ package io.systole.random.simulation;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import io.systole.random.promise.Exemption;
+import io.systole.random.promise.Promise;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -32,9 +35,6 @@ final class PowerJudge {
     private final Set<NodeName> witnesses = new HashSet<>();
 
     private boolean isPlanOfShutdown;
-
-    /// Whether the plan stops a clone instance in a cluster with capacities.
-    private boolean mayFreeRoom;
 
     private List<String> ran = List.of();
     private int startLimit = Integer.MAX_VALUE;
@@ -88,12 +88,6 @@ final class PowerJudge {
     void planned(TransitionGraph graph) {
         update();
         isPlanOfShutdown = !witnesses.isEmpty();
-        mayFreeRoom =
-                layout.hasUtilization()
-                        && graph.steps().stream()
-                                .anyMatch(it ->
-                                        it.operation().equals(Task.STOP)
-                                                && it.meta("clone").isPresent());
         if (isPlanOfShutdown && graph.steps().stream().anyMatch(Step::isFencing))
             broken.accept("a host is fenced during the shutdown");
     }
@@ -104,12 +98,14 @@ final class PowerJudge {
             broken.accept("%s of %s during the shutdown".formatted(call.action(), resource));
         if (isPlanOfShutdown && call.is(Task.STOP) && cluster.running().runs(resource, host))
             for (Dependency it : layout.dependencies())
-                if (it.restarts()
-                        && it.first().equals(resource)
-                        && runs(it.then())
-                        && canStop(it.then()))
-                    broken.accept(
-                            "%s is stopped before its dependant %s".formatted(resource, it.then()));
+                if (it.restarts() && it.first().equals(resource))
+                    health.tally
+                            .judge(Promise.STOPS_IN_ORDER, !runs(it.then()))
+                            .unless(whyItRunsOn(it.then()))
+                            .orElse(() ->
+                                    broken.accept(
+                                            "%s is stopped before its dependant %s"
+                                                    .formatted(resource, it.then())));
         if (call.is(Task.STOP) || call.is(Task.MIGRATE_TO)) boots.remove(resource);
         if (call.is(Task.START) && layout.machines().contains(resource)) noteBoot(resource);
     }
@@ -122,38 +118,59 @@ final class PowerJudge {
                                 || health.faulty.contains(it.getKey())
                                 || (!runs(it.getKey()) && it.getValue().isBefore(cluster.now())));
         boots.put(vm, cluster.now());
-        if (boots.size() > startLimit && !mayFreeRoom)
-            broken.accept(vm + " boots beyond the start-limit");
+        if (startLimit < Integer.MAX_VALUE)
+            health.tally
+                    .judge(Promise.START_LIMIT, boots.size() <= startLimit)
+                    .orElse(() -> broken.accept(vm + " boots beyond the start-limit"));
     }
 
     void atRest() {
-        if (!witnesses.isEmpty()
-                && layout.singles().stream().allMatch(this::canStop)
-                && cluster.migrations().isEmpty())
-            for (String it : layout.singles())
-                if (runs(it)) broken.accept(it + " outlives the shutdown");
+        if (witnesses.isEmpty() || !cluster.migrations().isEmpty()) return;
+        for (String it : layout.singles())
+            health.tally
+                    .judge(Promise.STOPS_IN_ORDER, !runs(it))
+                    .unless(
+                            layout.singles().stream()
+                                    .filter(user -> layout.withNeeded(user).contains(it))
+                                    .flatMap(user -> whyItRunsOn(user).stream())
+                                    .findFirst())
+                    .orElse(() -> broken.accept(it + " outlives the shutdown"));
     }
 
     /// What ran may have been only kept on a drained or banned host, or may now lose its room to something that was down.
     void expectReturn() {
-        if (witnesses.isEmpty()
-                && health.drained.isEmpty()
-                && health.banned.isEmpty()
-                && health.hidden.isEmpty()
-                && health.failedStarts.isEmpty()
-                && health.unclean.isEmpty()
-                && !health.hasUnmanaged
-                && health.faulty.isEmpty()
-                && cluster.hosts().stream().allMatch(SimulatedHost::isUp)
-                && (!layout.hasUtilization() || ran.containsAll(layout.singles())))
-            for (String it : ran)
-                if (!runs(it)) broken.accept(it + " does not return after the shutdown");
+        if (!witnesses.isEmpty() || !cluster.hosts().stream().allMatch(SimulatedHost::isUp)) return;
+        for (String it : ran)
+            health.tally
+                    .judge(Promise.RETURNS, runs(it))
+                    .unless(Exemption.UNMANAGED, () -> health.needsUnmanaged(it, layout))
+                    .unless(
+                            Exemption.DRAINED_OR_BANNED,
+                            () -> !health.drained.isEmpty() || !health.banned.isEmpty())
+                    .unless(Exemption.FAILED_STOP, () -> !health.unclean.isEmpty())
+                    .unless(
+                            Exemption.OWN_FAILURE,
+                            () -> layout.withNeeded(it).stream().anyMatch(this::hasFailed))
+                    .unless(
+                            Exemption.NO_ROOM,
+                            () ->
+                                    layout.hasUtilization()
+                                            && (!ran.containsAll(layout.singles())
+                                                    || !health.failedOn.isEmpty()
+                                                    || !health.undefined.isEmpty()))
+                    .orElse(() -> broken.accept(it + " does not return after the shutdown"));
     }
 
-    private boolean canStop(String resource) {
-        return !health.hasUnmanaged
-                && !health.faulty.contains(resource)
-                && !health.hidden.contains(resource);
+    private boolean hasFailed(String resource) {
+        return health.hidden.contains(resource)
+                || health.failedStarts.contains(resource)
+                || health.faulty.contains(resource);
+    }
+
+    private Optional<Exemption> whyItRunsOn(String resource) {
+        if (health.isKeptByUnmanaged(resource, layout)) return Optional.of(Exemption.UNMANAGED);
+        if (health.faulty.contains(resource)) return Optional.of(Exemption.OWN_FAILURE);
+        return Optional.of(Exemption.HIDDEN_GUEST).filter(_ -> health.hidden.contains(resource));
     }
 
     private boolean runs(String resource) {

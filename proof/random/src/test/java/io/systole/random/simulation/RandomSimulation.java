@@ -4,6 +4,7 @@ import io.systole.control.cluster.edit.Drain;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.random.promise.Tally;
 import io.systole.random.simulation.Event.Kind;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.Fault;
@@ -90,6 +91,12 @@ final class RandomSimulation {
     /// No stop fails meanwhile, nor that of a dependant: without fencing, only an operator could end the former guest then.
     private boolean isReplacingGuest;
 
+    /// Whether the hosts report their facts and memory, and migrations are supervised.
+    private final boolean isInstallation;
+
+    /// The share of all hosts' memory that the resources need; 0 if that is unknown.
+    private double load;
+
     private int changes;
     private boolean isInSiteEvent;
     private boolean wasAnyUnmanaged;
@@ -110,15 +117,18 @@ final class RandomSimulation {
                         this::fault);
         cluster = judged.cluster();
         layout = judged.layout();
+        isInstallation = seed % 29 < 20;
         defects = Optional.of(new Random(seed + 1)).filter(_ -> seed % 3 == 0);
-        if (defects.isPresent()) judged.apply(Kind.REPORT_FACTS, 0);
-        if (seed % 7 < 3) judged.apply(Kind.SUPERVISE);
+        if (isInstallation || defects.isPresent()) judged.apply(Kind.REPORT_FACTS, 0);
+        if (isInstallation || seed % 7 < 3) judged.apply(Kind.SUPERVISE);
         if (seed % 11 < 2 && cluster.hosts().size() > 2)
             judged.apply(
                     Kind.INCOMPATIBLE, layout.machines().getLast(), one(cluster.hosts()).name());
         site = Optional.of(new Random(seed + 3)).filter(_ -> seed % 13 < 7);
         if (seed % 13 < 2) judged.apply(Kind.LIMIT_STARTS, 1 + seed % 13);
-        if (seed % 17 < 9 && !layout.hasUtilization()) measure(new Random(seed + 4));
+        boolean isTight = seed % 31 < 7;
+        if (isInstallation || isTight || seed % 17 < 9) measure(new Random(seed + 4), isTight);
+        if (layout.hasUtilization()) load = judged.room().load();
         if (seed % 19 < 3) judged.apply(Kind.OLD_PROCESSOR, cluster.hosts().getLast().name());
         services = Optional.of(new Random(seed + 2)).filter(_ -> seed % 5 < 2);
         services.ifPresent(choices -> {
@@ -132,8 +142,8 @@ final class RandomSimulation {
         });
     }
 
-    /// The hosts differ, and together have between once and three times the memory of the VMs.
-    private void measure(Random choices) {
+    /// The hosts differ, and together have between once and three times the memory of the VMs, or at most a third more.
+    private void measure(Random choices, boolean isTight) {
         var amounts = new ArrayList<String>();
         int total = 0;
         for (String vm : layout.machines()) {
@@ -142,8 +152,13 @@ final class RandomSimulation {
             total += size;
         }
         int share = Math.ceilDiv(total, cluster.hosts().size());
-        for (SimulatedHost host : cluster.hosts())
-            amounts.add(host.name() + "=" + (share + choices.nextInt(2 * share)));
+        int capacity = 0;
+        for (SimulatedHost host : cluster.hosts()) {
+            int memory = share + choices.nextInt(isTight ? share / 3 : 2 * share);
+            amounts.add(host.name() + "=" + memory);
+            capacity += memory;
+        }
+        load = (double) total / capacity;
         judged.apply(Kind.MEASURE, amounts.toArray());
     }
 
@@ -177,6 +192,18 @@ final class RandomSimulation {
                 case FOLLOWED_UP -> {}
             }
         tryPromises();
+    }
+
+    boolean isInstallation() {
+        return isInstallation;
+    }
+
+    boolean isNearlyFull() {
+        return load >= 0.75;
+    }
+
+    Tally tally() {
+        return judged.health().tally;
     }
 
     int transitions() {

@@ -3,8 +3,10 @@ package io.systole.random.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.random.promise.Tally;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /// Runs many small clusters through random events, each from its own seed, always the same ones.
@@ -15,7 +17,14 @@ import org.junit.jupiter.api.Test;
 class RandomSimulationIT {
     private static final int TRANSITIONS_PER_WALK = 50;
 
+    /// With fewer cases, the share that is excused says little.
+    private static final int LEAST_CASES = 200;
+
     private final Findings findings = new Findings();
+    private final Tally tally = new Tally();
+    private final AtomicInteger walks = new AtomicInteger();
+    private final AtomicInteger installations = new AtomicInteger();
+    private final AtomicInteger nearlyFull = new AtomicInteger();
 
     @Test
     void noPlanMakesAResourceWorseOffWhateverFails() {
@@ -35,15 +44,22 @@ class RandomSimulationIT {
             }
         }
         int done = progress.done();
-        System.out.println(done + " transitions carried out");
+        System.out.printf(
+                "%d transitions carried out in %s walks; %s as an installation, %s with nearly full hosts%n%s%n",
+                done, walks, installations, nearlyFull, tally);
 
         assertEquals(List.of(), findings.kinds(), "promises broken");
+        assertEquals(List.of(), tally.oftenExcused(LEAST_CASES), "excused in more than a tenth");
         assertTrue(done >= most, "only " + done + " transitions were carried out");
     }
 
     private int run(long seed) {
         var walk = new RandomSimulation(seed);
         findings.collect("walk-" + seed, () -> walk.run(TRANSITIONS_PER_WALK), walk::script);
+        tally.add(walk.tally());
+        walks.incrementAndGet();
+        if (walk.isInstallation()) installations.incrementAndGet();
+        if (walk.isNearlyFull()) nearlyFull.incrementAndGet();
         return walk.transitions();
     }
 }

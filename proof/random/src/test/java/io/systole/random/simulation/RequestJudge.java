@@ -4,11 +4,16 @@ import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.HostState;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import io.systole.random.promise.Exemption;
+import io.systole.random.promise.Promise;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// Requests end: once the faults have stopped, each VM that can leave a drained host does so, and the status names those that stay.
@@ -25,48 +30,81 @@ final class RequestJudge {
     private final Layout layout;
     private final Health health;
     private final Hardware hardware;
+    private final DeclaredRoom room;
     private final Consumer<String> broken;
+
+    /// The VMs that have been seen on a drained host.
+    private final Set<Health.Place> toLeave = new HashSet<>();
+
+    /// The requests of the shutdowns that have been counted, and of those that have been excused.
+    private final Set<Instant> shutdowns = new HashSet<>();
+
+    private final Set<Instant> excused = new HashSet<>();
 
     RequestJudge(
             SimulatedCluster cluster,
             Layout layout,
             Health health,
             Hardware hardware,
+            DeclaredRoom room,
             Consumer<String> broken) {
         this.cluster = cluster;
         this.layout = layout;
         this.health = health;
         this.hardware = hardware;
+        this.room = room;
         this.broken = broken;
     }
 
     /// To be called whenever time has passed.
-    void checkShutdowns() {
-        if (!health.isSupervised) return;
-        health.shutdowns.forEach((leaving, since) -> {
-            if (!health.leaving.contains(leaving)
-                    || !cluster.host(leaving).isUp()
-                    || cluster.now().isBefore(since.plus(SHUTDOWN))) return;
-            for (SimulatedHost host : cluster.hosts())
-                for (SimulatedHost.Call running : host.calls())
-                    if (isOverdue(running, host.name(), leaving, since))
-                        broken.accept(
-                                "%s still migrates after the deadline of %s"
-                                        .formatted(running.call().resource(), leaving));
-        });
+    void update() {
+        for (NodeName host : health.drained)
+            for (String vm : layout.machines())
+                if (cluster.running().runs(vm, host) && toLeave.add(new Health.Place(vm, host)))
+                    health.tally.count(Promise.DRAIN_ENDS);
+        if (health.isSupervised) health.shutdowns.forEach(this::checkShutdown);
+    }
+
+    private void checkShutdown(NodeName leaving, Instant since) {
+        if (shutdowns.add(since)) health.tally.count(Promise.SHUTDOWN_DEADLINE);
+        if (!health.leaving.contains(leaving)
+                || !cluster.host(leaving).isUp()
+                || cluster.now().isBefore(since.plus(SHUTDOWN))) return;
+        for (SimulatedHost host : cluster.hosts())
+            for (SimulatedHost.Call running : host.calls()) {
+                boolean isOwn = host.name().equals(leaving);
+                if (!isOverdue(running, isOwn, since)) continue;
+                String vm = running.call().resource();
+                Optional<Exemption> exemption = Optional.empty();
+                if (!running.began().isAfter(health.lastControllerLoss)
+                        || health.hanging.contains(vm))
+                    exemption = Optional.of(Exemption.MIGRATION_CANNOT_BE_ABORTED);
+                else if (!isOwn && isHeldByUnmanaged(leaving))
+                    exemption = Optional.of(Exemption.UNMANAGED);
+                if (exemption.isEmpty() || excused.add(since))
+                    health.tally
+                            .broken(Promise.SHUTDOWN_DEADLINE)
+                            .unless(exemption)
+                            .orElse(() ->
+                                    broken.accept(
+                                            "%s still migrates after the deadline of %s"
+                                                    .formatted(vm, leaving)));
+            }
     }
 
     /// The migrations of other hosts count if the shutdown has found them running.
-    private boolean isOverdue(
-            SimulatedHost.Call running, NodeName source, NodeName leaving, Instant since) {
+    private boolean isOverdue(SimulatedHost.Call running, boolean isOwn, Instant since) {
         Instant began = running.began();
         return running.call().is(Task.MIGRATE_TO)
-                && began.isAfter(health.lastControllerLoss)
-                && !health.hanging.contains(running.call().resource())
-                && (source.equals(leaving)
+                && (isOwn
                         ? began.isBefore(since.plus(ESCALATION))
                                 && cluster.now().isAfter(began.plus(LAST_ATTEMPT))
-                        : began.isBefore(since) && !health.hasUnmanaged);
+                        : began.isBefore(since));
+    }
+
+    private boolean isHeldByUnmanaged(NodeName host) {
+        return cluster.running().on(host).stream()
+                .anyMatch(it -> health.isKeptByUnmanaged(it, layout));
     }
 
     /// @param pass lets time go by
@@ -82,6 +120,8 @@ final class RequestJudge {
                                         + " could leave its drained host, but stays");
             pass.accept(Duration.ofMinutes(1));
         }
+        for (String vm : couldLeave())
+            health.tally.broken(Promise.DRAIN_ENDS).unless(exemption(vm));
     }
 
     /// @param view of a cluster at rest
@@ -105,46 +145,48 @@ final class RequestJudge {
     }
 
     private List<String> overdue() {
-        if (!cluster.document().attribute("have-quorum", "").equals("1")
-                || !health.unclean.isEmpty()) return List.of();
+        return couldLeave().stream().filter(it -> exemption(it).isEmpty()).toList();
+    }
+
+    /// Returns the VMs that are meant to leave their drained hosts, and that another host could take.
+    private List<String> couldLeave() {
+        if (!cluster.document().attribute("have-quorum", "").equals("1")) return List.of();
         return layout.machines().stream()
                 .filter(vm ->
                         cluster.running().host(vm).filter(health.drained::contains).isPresent())
-                .filter(vm ->
-                        isFree(vm) && cluster.hosts().stream().anyMatch(it -> canTake(it, vm)))
+                .filter(vm -> !layout.staying().contains(vm))
+                .filter(vm -> cluster.hosts().stream().anyMatch(it -> canTake(it, vm)))
                 .toList();
     }
 
     /// Where the configuration or an earlier failure may keep it, only the report is judged.
-    private boolean isFree(String vm) {
-        return !layout.hasUtilization()
-                && !layout.blocksOnFailure()
-                && !health.hasUnmanaged
-                && !layout.hasPartner(vm)
-                && !layout.staying().contains(vm)
-                && layout.redundantDependencies().stream()
-                        .filter(it -> it.then().equals(vm))
-                        .allMatch(it ->
-                                it.firsts().stream()
-                                        .anyMatch(
-                                                first -> !cluster.running().hosts(first).isEmpty()))
-                && health.everFaulty.stream()
-                        .allMatch(it -> layout.machines().contains(it) && !it.equals(vm))
-                && layout.dependencies().stream()
-                        .noneMatch(it ->
-                                it.then().equals(vm)
-                                        && (!layout.machines().contains(it.first())
-                                                || cluster.running().hosts(it.first()).isEmpty()));
+    private Optional<Exemption> exemption(String vm) {
+        if (health.needsUnmanaged(vm, layout)) return Optional.of(Exemption.UNMANAGED);
+        if (!health.unclean.isEmpty()) return Optional.of(Exemption.FAILED_STOP);
+        if (layout.hasPartner(vm)) return Optional.of(Exemption.PARTNER);
+        if (layout.blocksOnFailure()
+                || layout.withNeeded(vm).stream()
+                        .filter(it -> it.equals(vm) || !layout.machines().contains(it))
+                        .anyMatch(health.everFaulty::contains))
+            return Optional.of(Exemption.OWN_FAILURE);
+        boolean lacksDependency =
+                layout.redundantDependencies().stream()
+                                .filter(it -> it.then().equals(vm))
+                                .anyMatch(it -> it.firsts().stream().allMatch(this::isDown))
+                        || layout.dependencies().stream()
+                                .anyMatch(it -> it.then().equals(vm) && isDown(it.first()));
+        return lacksDependency ? Optional.of(Exemption.DEPENDENCY_DOWN) : Optional.empty();
+    }
+
+    private boolean isDown(String resource) {
+        return cluster.running().hosts(resource).isEmpty();
     }
 
     private boolean canTake(SimulatedHost host, String vm) {
         NodeName name = host.name();
-        return host.isUp()
-                && hardware.fits(vm, name)
+        return health.isOpen(host, vm)
+                && (room.isInForce() ? room.surelyFits(vm, name) : hardware.fits(vm, name))
                 && hardware.isCompatible(vm, name)
-                && !health.drained.contains(name)
-                && !health.leaving.contains(name)
-                && !health.banned.contains(new Health.Place(vm, name))
                 && !health.incompatible.contains(new Health.Place(vm, name))
                 && layout.disks().stream()
                         .allMatch(it ->

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Plays each [Script] in `src/test/resources/scripts` and `known-failures` before the judges of the random walk.
 @Execution(ExecutionMode.CONCURRENT)
 class ScriptsTest {
-    private static final Path SCRIPTS =
+    static final Path SCRIPTS =
             Path.of(System.getProperty("systole.home", "../.."))
                     .resolve("proof/random/src/test/resources/scripts");
 

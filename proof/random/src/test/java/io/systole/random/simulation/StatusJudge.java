@@ -12,11 +12,15 @@ import io.systole.model.Policy;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.random.VerdictJudge;
+import io.systole.random.promise.Exemption;
+import io.systole.random.promise.Promise;
 import io.systole.scheduler.explain.ResourceChange.Verb;
 import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,20 +66,7 @@ final class StatusJudge {
         boolean isFaulty = health.faulty.contains(resource);
         boolean isTrue =
                 switch (state) {
-                    case RUNNING ->
-                            really.containsAll(hosts)
-                                    || (isFaulty && health.hasStaleFacts)
-                                    || (isFaulty && !isWatched(resource))
-                                    || health.mayBeFrozen(resource)
-                                    || (health.mayBeConfused(resource)
-                                            && !really.isEmpty()
-                                            && (hosts.containsAll(really)
-                                                    || hosts.stream()
-                                                            .allMatch(it ->
-                                                                    cluster.running()
-                                                                            .isThere(
-                                                                                    resource,
-                                                                                    it))));
+                    case RUNNING -> really.containsAll(hosts);
                     case UNHEALTHY ->
                             !cluster.services().isUp(resource)
                                     || health.everFailed.contains(resource);
@@ -91,10 +82,28 @@ final class StatusJudge {
                                     || health.everFailed.contains(resource)
                                     || hosts.stream().anyMatch(it -> !cluster.host(it).isUp());
                 };
-        if (!isTrue)
-            broken.accept(
-                    "%s is shown as %s on %s, but runs on %s"
-                            .formatted(resource, state, hosts, really));
+        boolean seemsToRun = state == PlacedResource.State.RUNNING;
+        health.tally
+                .judge(Promise.TRUE_STATUS, isTrue)
+                .unless(Exemption.STALE_FACTS, () -> seemsToRun && isFaulty && health.hasStaleFacts)
+                .unless(
+                        Exemption.UNNOTICED_CRASH,
+                        () -> seemsToRun && isFaulty && !isWatched(resource))
+                .unless(Exemption.PAUSED_COPY, () -> seemsToRun && mayShowCopy(resource, hosts))
+                .orElse(() ->
+                        broken.accept(
+                                "%s is shown as %s on %s, but runs on %s"
+                                        .formatted(resource, state, hosts, really)));
+    }
+
+    private boolean mayShowCopy(String vm, List<NodeName> hosts) {
+        List<NodeName> really = cluster.running().hosts(vm);
+        return health.mayBeFrozen(vm)
+                || (health.mayBeConfused(vm)
+                        && !really.isEmpty()
+                        && (hosts.containsAll(really)
+                                || hosts.stream()
+                                        .allMatch(it -> cluster.running().isThere(vm, it))));
     }
 
     /// Always watched: the monitors of what runs really run. `docs/reference/limits.md` lists the exceptions.
@@ -195,18 +204,25 @@ final class StatusJudge {
     }
 
     void tryLoss(NodeName host) {
-        // The loss aborts a migration, which the forecast has counted on to make room.
-        if (layout.hasUtilization() && !cluster.migrations().isEmpty()) return;
-        // Nor can it know that such a VM has died, if that has no monitor.
-        if (layout.hasUtilization() && layout.machines().stream().anyMatch(this::hasDiedUnnoticed))
-            return;
         if (!mayLose().contains(host)) return;
+        // The forecast counts on a migration that makes room, and can't know that its VM has died.
+        boolean hasUnnoticedCrash =
+                layout.hasUtilization()
+                        && layout.machines().stream().anyMatch(this::hasDiedUnnoticed);
         List<String> running = running();
         cluster.membership().breakDown(host);
         recover();
-        for (String resource : running)
-            if (cluster.running().hosts(resource).isEmpty())
-                broken.accept("%s may be lost, but %s stays down".formatted(host, resource));
+        List<String> down = running.stream().filter(it -> !running().contains(it)).toList();
+        health.tally
+                .judge(Promise.LOSS_FORECAST, down.isEmpty())
+                .unless(Exemption.UNNOTICED_CRASH, () -> hasUnnoticedCrash)
+                .unless(
+                        Exemption.FAILING_MIGRATION,
+                        () -> layout.hasUtilization() && !health.incompatible.isEmpty())
+                .orElse(() ->
+                        broken.accept(
+                                "%s may be lost, but %s stays down"
+                                        .formatted(host, down.getFirst())));
     }
 
     private boolean hasDiedUnnoticed(String vm) {
@@ -217,12 +233,13 @@ final class StatusJudge {
 
     void tryShutdown() {
         recover();
-        // The probes after the shutdown would find that out, and stop what has stayed for its sake.
-        if (layout.machines().stream().anyMatch(this::hasDiedUnnoticed)) return;
+        // The probes after the shutdown find that out, and stop what has stayed for its sake.
+        boolean hasUnnoticedCrash = layout.machines().stream().anyMatch(this::hasDiedUnnoticed);
         // A VM with `on-drain=stop` starts after the shutdown, and lower priorities give way.
-        if (layout.hasUtilization()
-                && layout.stopsOnDrain()
-                && !running().containsAll(layout.singles())) return;
+        boolean mayDisplace =
+                layout.hasUtilization()
+                        && layout.stopsOnDrain()
+                        && !running().containsAll(layout.singles());
         List<NodeName> hosts =
                 status().hosts().stream()
                         .filter(HostStatus::mayShutDown)
@@ -237,24 +254,45 @@ final class StatusJudge {
                 .forEach(resource -> before.put(resource, interruptions(resource)));
         hosts.forEach(cluster.membership()::shutDown);
         recover();
-        before.forEach((resource, count) -> {
-            if (interruptions(resource) > count)
-                broken.accept("a host may be shut down, but that stops " + resource);
-        });
+        List<String> stopped =
+                before.keySet().stream().filter(it -> interruptions(it) > before.get(it)).toList();
+        health.tally
+                .judge(Promise.SHUTDOWN_FORECAST, stopped.isEmpty())
+                .unless(Exemption.UNNOTICED_CRASH, () -> hasUnnoticedCrash)
+                .unless(Exemption.STOPPED_BY_DRAIN, () -> mayDisplace)
+                .orElse(() ->
+                        broken.accept(
+                                "a host may be shut down, but that stops " + stopped.getFirst()));
     }
 
     void recover() {
         int before = cluster.transitions();
+        Instant halfTime = cluster.now().plus(RECOVERY.dividedBy(2));
         for (int minute = 0; minute < RECOVERY.toMinutes() || isMigratingLong(); minute++) {
             pass.accept(Duration.ofMinutes(1));
             if (cluster.transitions() - before > MOST_TRANSITIONS)
                 broken.accept("the cluster does not come to rest");
         }
-        // A migration to an incompatible host is repeated forever, at growing intervals.
-        if (cluster.transitions() - before > MOST_TRANSITIONS / 4
-                && !cluster.isIdle()
-                && health.incompatible.isEmpty())
-            broken.accept("the cluster does not come to rest");
+        health.tally
+                .judge(
+                        Promise.COMES_TO_REST,
+                        cluster.isIdle() || cluster.transitions() - before <= MOST_TRANSITIONS / 4)
+                .unless(Exemption.FAILING_MIGRATION, () -> onlyRetriesSince(halfTime))
+                .orElse(() -> broken.accept("the cluster does not come to rest"));
+    }
+
+    /// A migration to an incompatible host is repeated forever, at growing intervals. What must run with its VM tries to follow.
+    private boolean onlyRetriesSince(Instant time) {
+        var retried = new HashSet<String>();
+        for (Health.Place it : health.incompatible) {
+            retried.add(it.resource());
+            for (String other : layout.singles())
+                if (layout.arePartners(other, it.resource())) retried.add(other);
+        }
+        return !retried.isEmpty()
+                && health.lastChanges.entrySet().stream()
+                        .allMatch(it ->
+                                it.getValue().isBefore(time) || retried.contains(it.getKey()));
     }
 
     private boolean isMigratingLong() {

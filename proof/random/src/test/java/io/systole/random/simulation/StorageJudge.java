@@ -5,6 +5,8 @@ import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.random.promise.Exemption;
+import io.systole.random.promise.Promise;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.SimulatedCluster;
 import java.time.Duration;
@@ -53,6 +55,10 @@ final class StorageJudge {
     private Instant began = Instant.EPOCH;
     private Instant ends = Instant.EPOCH;
     private boolean isWaitPromised;
+
+    /// Whether the outage is one that is waited for unless something coincides with it, and no VM has been stopped in it yet.
+    private boolean isOpenCase;
+
     private Instant staleSince = Instant.EPOCH;
 
     private record Resync(String resource, NodeName target, Instant ends) {}
@@ -93,14 +99,15 @@ final class StorageJudge {
     private void begin(String storage, Duration length, boolean isEverywhere) {
         frozen = cluster.storage().frozenWith(storage);
         frozen.forEach(it -> health.alarms.merge(it, 1, Integer::sum));
-        isWaitPromised =
+        isOpenCase =
                 isEverywhere
                         && !cluster.resources().single().contains(storage)
                         && length.compareTo(STORAGE_WAIT) < 0
-                        && isCalm(storage)
                         && !cluster.running().hosts(storage).isEmpty()
                         && cluster.running().hosts(storage).stream()
                                 .allMatch(it -> cluster.host(it).watches(storage));
+        if (isOpenCase) health.tally.count(Promise.STORAGE_AWAITED);
+        isWaitPromised = isOpenCase && isCalm(storage);
         began = cluster.now();
         ends = began.plus(length).plus(AFTERMATH);
         if (!isWaitPromised) excuse();
@@ -140,6 +147,12 @@ final class StorageJudge {
             resync = Optional.empty();
         }
         Duration delay = cluster.storage().delay(call, host);
+        if (isOpenCase && !isWaitPromised && delay.isPositive() && call.is(Task.STOP)) {
+            isOpenCase = false;
+            health.tally
+                    .broken(Promise.STORAGE_AWAITED)
+                    .unless(Exemption.COINCIDING_FAULT, () -> true);
+        }
         if (isWaitPromised
                 && delay.isPositive()
                 && (call.is(Task.START) || call.is(Task.STOP) || call.is(Task.MIGRATE_TO)))

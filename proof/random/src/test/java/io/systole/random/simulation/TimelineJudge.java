@@ -15,6 +15,8 @@ import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import io.systole.random.promise.Exemption;
+import io.systole.random.promise.Promise;
 import io.systole.simulated.AgentCall;
 import io.systole.simulated.ResourceCounters;
 import io.systole.simulated.SimulatedCluster;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -224,7 +227,8 @@ final class TimelineJudge {
     private boolean isNoticed(String vm, NodeName host) {
         // An unmanaged guest dies unseen with a host that shuts down in good order.
         if (!cluster.host(host).isUp())
-            return !health.hasUnmanaged && !CibValues.isOnline(cluster.document(), host);
+            return !health.isKeptByUnmanaged(vm, layout)
+                    && !CibValues.isOnline(cluster.document(), host);
         // A pending stop replaces the entry of the start, but not that of an earlier failure.
         long outdated = deniedUntil.getOrDefault(vm, 0L);
         return latest(vm, host)
@@ -277,16 +281,26 @@ final class TimelineJudge {
                             .map(Downtime::cause)
                             .toList();
             List<Outage> real = outages(vm);
-            boolean mayLackLast =
-                    !real.isEmpty()
-                            && ((real.getLast().end() == End.CRASH && isUndecided(vm))
-                                    || (cluster.running().hosts(vm).isEmpty()
-                                            && isCopyTakenFor(vm)));
-            if (!fits(shown, real)
-                    && !(mayLackLast && fits(shown, real.subList(0, real.size() - 1))))
-                broken.accept(
-                        "the timeline shows %s for %s, and not %s"
-                                .formatted(shown, vm, outages(vm)));
+            BooleanSupplier lacksOnlyLast =
+                    () -> !real.isEmpty() && fits(shown, real.subList(0, real.size() - 1));
+            health.tally
+                    .judge(Promise.TRUE_HISTORY, fits(shown, real))
+                    .unless(
+                            Exemption.NO_ANSWER,
+                            () ->
+                                    lacksOnlyLast.getAsBoolean()
+                                            && real.getLast().end() == End.CRASH
+                                            && isUndecided(vm))
+                    .unless(
+                            Exemption.PAUSED_COPY,
+                            () ->
+                                    lacksOnlyLast.getAsBoolean()
+                                            && cluster.running().hosts(vm).isEmpty()
+                                            && isCopyTakenFor(vm))
+                    .orElse(() ->
+                            broken.accept(
+                                    "the timeline shows %s for %s, and not %s"
+                                            .formatted(shown, vm, real)));
         }
         for (PastDrain drain : timeline.drains())
             if (drain.until().isEmpty()

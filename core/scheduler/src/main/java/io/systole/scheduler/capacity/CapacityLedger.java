@@ -1,0 +1,48 @@
+package io.systole.scheduler.capacity;
+
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.Utilization;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The claims on each node's declared capacity: of the resources that run there, and of those that a plan places there.
+public final class CapacityLedger {
+    private final Situation situation;
+    private final Map<Node, List<Primitive>> placed = new HashMap<>();
+
+    public CapacityLedger(Situation situation, Assignment assignment) {
+        this.situation = situation;
+        for (Primitive it : situation.inventory().primitives())
+            assignment
+                    .node(it)
+                    .ifPresent(
+                            node -> placed.computeIfAbsent(node, _ -> new ArrayList<>()).add(it));
+    }
+
+    /// Returns what these claims leave of the node's capacity.
+    public static Utilization free(Node node, Collection<Primitive> claims) {
+        Utilization free = Utilization.read(node.utilization());
+        for (Primitive it : claims) free = free.minus(Utilization.neededBy(it));
+        return free;
+    }
+
+    /// Returns the claims when the plan is done.
+    public List<Primitive> afterPlan(Node node) {
+        return placed.getOrDefault(node, List.of());
+    }
+
+    /// Returns the claims while the plan is carried out, in a new set: what leaves and what arrives may both be there.
+    public Set<Primitive> duringPlan(Node node) {
+        var claims = new LinkedHashSet<>(situation.runningOn(node));
+        claims.addAll(afterPlan(node));
+        return claims;
+    }
+}
