@@ -57,9 +57,7 @@ final class CandidatePlan {
                         analysis.constraints().all(),
                         analysis.plan(),
                         analysis::isRedefined));
-        return omitted.isEmpty()
-                ? analysis
-                : analysis.without(Deferral.of(omitted, analysis.plan(), analysis));
+        return omitted.isEmpty() ? analysis : analysis.without(Deferral.of(omitted, analysis));
     }
 
     /// Returns the plan's urgent actions, such as fencing and recoveries, which voluntary migrations should not delay.

@@ -114,7 +114,7 @@ public final class Schedule {
                 starts.stream()
                         .filter(it -> it.primitive().filter(postponed::contains).isPresent())
                         .toList();
-        return Deferral.of(boots, whole, analysis);
+        return Deferral.of(boots, analysis);
     }
 
     /// Returns the transition graph. It is built on first use, because some callers only want to know what would change.

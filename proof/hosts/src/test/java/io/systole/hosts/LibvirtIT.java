@@ -109,6 +109,16 @@ class LibvirtIT {
                 target.run("cp /shared/vm1.xml /etc/guest.xml");
                 until("the guest is taken over", () -> facts(source).isEmpty());
                 cluster.untilIdle();
+
+                // The agent reports the stop as done, before any monitor has missed the file.
+                target.run(
+                        "crm_resource --resource vm1 --meta --set-parameter allow-migrate -v false");
+                target.run("rm /etc/guest.xml; crm_standby --node " + target + " --update on");
+                until("the guest is reported again", () -> facts(source).contains("vm1 hidden"));
+                cluster.endStandby(target);
+                target.run("cp /shared/vm1.xml /etc/guest.xml");
+                until("the guest is taken over again", () -> facts(source).isEmpty());
+                cluster.untilIdle();
                 assertEquals(List.of(), watch.operations("start", "vm1"));
                 assertEquals(List.of(), watch.interruptionsOfGuests());
                 assertEquals(List.of(), cluster.stockActions());

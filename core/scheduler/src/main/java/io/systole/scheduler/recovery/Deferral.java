@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Takes actions out of a transition, with all that waits for them, and with the stops that then serve nothing. If the start of db
 /// has to wait, so do the stop of its dependant web, and that of test, which makes room for db.
@@ -24,23 +25,31 @@ public final class Deferral {
     /// The resources that could run on, each with the actions of others for whose sake it stops.
     private final Map<Primitive, List<PlannedAction>> purposes = new LinkedHashMap<>();
 
-    private Deferral(ImpactAnalysis analysis, PlanPaths paths) {
+    private Deferral(ImpactAnalysis analysis, PlanPaths paths, Predicate<Primitive> mayRunOn) {
         this.analysis = analysis;
         this.paths = paths;
         for (Interruption it : analysis.interruptions())
-            if (!analysis.situation().isDownOrLosesNode(it.resource()))
-                purposes.put(it.resource(), purpose(it));
+            if (!analysis.situation().isDownOrLosesNode(it.resource())
+                    && mayRunOn.test(it.resource())) purposes.put(it.resource(), purpose(it));
         purposes.values().removeIf(List::isEmpty);
     }
 
     /// Returns the actions that must wait if these do.
-    ///
-    /// @param plan that of the analysis, perhaps with further orders
     public static Set<PlannedAction> of(
-            Collection<PlannedAction> actions, ActionPlan plan, ImpactAnalysis analysis) {
+            Collection<PlannedAction> actions, ImpactAnalysis analysis) {
+        return of(actions, analysis.plan(), analysis, _ -> true);
+    }
+
+    /// @param plan that of the analysis, perhaps with further orders
+    /// @param mayRunOn whether the stop of a resource may be deferred with its purpose
+    static Set<PlannedAction> of(
+            Collection<PlannedAction> actions,
+            ActionPlan plan,
+            ImpactAnalysis analysis,
+            Predicate<Primitive> mayRunOn) {
         if (actions.isEmpty()) return Set.of();
         var paths = new PlanPaths(plan);
-        var deferral = new Deferral(analysis, paths);
+        var deferral = new Deferral(analysis, paths, mayRunOn);
         Set<PlannedAction> deferred = paths.withSuccessors(actions);
         while (deferred.addAll(paths.withSuccessors(deferral.needlessStops(deferred)))) {}
         return deferred;

@@ -41,7 +41,8 @@ public final class DeferredActions {
         }
         queued = BootQueue.of(plan, situation, all);
         all.addAll(queued.keySet());
-        all.addAll(Deferral.of(all, plan, analysis));
+        // The dependants of a boot that is certain stop at once, so that they don't delay it.
+        all.addAll(Deferral.of(all, plan, analysis, analysis::isDisplaced));
     }
 
     public Set<PlannedAction> actions() {

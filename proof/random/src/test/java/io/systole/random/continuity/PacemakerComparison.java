@@ -103,6 +103,7 @@ record PacemakerComparison(
             boolean isTradeOff =
                     facts.competesForRoom(resource)
                             || sparesPartner(loss, stock)
+                            || judge.necessity(resource).equals(Optional.of(Necessity.OUTRANKED))
                             || (!isStop && keptPrimaries(resource).findAny().isPresent());
             if (isTradeOff ? !losesMore : !isStop) continue;
             tally.broken(Promise.NEVER_WORSE)

@@ -69,7 +69,7 @@ final class Hardware {
                 <= memoryOf(host.value());
     }
 
-    private boolean migratesTo(String vm, NodeName target) {
+    boolean migratesTo(String vm, NodeName target) {
         return cluster.hosts().stream()
                 .flatMap(it -> it.calls().stream())
                 .map(SimulatedHost.Call::call)

@@ -2,6 +2,7 @@ package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.MemoryReport;
+import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.report.HostPlatform;
 import io.systole.model.Behavior;
@@ -14,6 +15,7 @@ import io.systole.scheduler.Scheduler;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -115,6 +117,7 @@ final class HardwareJudge {
         health.tally
                 .judge(Promise.FITS_DECLARED, room.fits(resource, host))
                 .unless(Exemption.MIGRATION_CANNOT_WAIT, () -> cannotWait(source))
+                .unless(Exemption.ERASED_MIGRATION, () -> hasUnrecordedArrival(host))
                 .unless(
                         Exemption.HIDDEN_GUEST,
                         () ->
@@ -124,6 +127,17 @@ final class HardwareJudge {
                                                         new Health.Place(it, host))))
                 .orElse(() ->
                         broken.accept("%s exceeds the capacity of %s".formatted(resource, host)));
+    }
+
+    /// A VM is there or on its way, and a controller was lost since its migration began.
+    private boolean hasUnrecordedArrival(NodeName host) {
+        return layout.machines().stream()
+                .filter(it -> cluster.running().isThere(it, host) || hardware.migratesTo(it, host))
+                .filter(it -> !ActiveOnHost.on(planned, host).contains(it))
+                .anyMatch(it ->
+                        !health.lastChanges
+                                .getOrDefault(it, Instant.MAX)
+                                .isAfter(health.lastControllerLoss));
     }
 
     private boolean cannotWait(NodeName host) {

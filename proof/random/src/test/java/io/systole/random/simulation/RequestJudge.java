@@ -1,5 +1,6 @@
 package io.systole.random.simulation;
 
+import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.HostState;
 import io.systole.model.NodeName;
@@ -163,6 +164,8 @@ final class RequestJudge {
     private Optional<Exemption> exemption(String vm) {
         if (health.needsUnmanaged(vm, layout)) return Optional.of(Exemption.UNMANAGED);
         if (!health.unclean.isEmpty()) return Optional.of(Exemption.FAILED_STOP);
+        if (cluster.hosts().stream().filter(it -> canTake(it, vm)).allMatch(this::seemsFuller))
+            return Optional.of(Exemption.UNNOTICED_CRASH);
         if (layout.hasPartner(vm)) return Optional.of(Exemption.PARTNER);
         if (layout.blocksOnFailure()
                 || layout.withNeeded(vm).stream()
@@ -176,6 +179,16 @@ final class RequestJudge {
                         || layout.dependencies().stream()
                                 .anyMatch(it -> it.then().equals(vm) && isDown(it.first()));
         return lacksDependency ? Optional.of(Exemption.DEPENDENCY_DOWN) : Optional.empty();
+    }
+
+    /// The cluster keeps room there for a resource that has died, and has no monitor.
+    private boolean seemsFuller(SimulatedHost host) {
+        return (hardware.isMeasured() || room.isInForce())
+                && ActiveOnHost.on(cluster.document(), host.name()).stream()
+                        .anyMatch(it ->
+                                !cluster.running().runs(it, host.name())
+                                        && health.faulty.contains(it)
+                                        && !layout.monitored().contains(it));
     }
 
     private boolean isDown(String resource) {

@@ -205,17 +205,30 @@ final class StatusJudge {
 
     void tryLoss(NodeName host) {
         if (!mayLose().contains(host)) return;
-        // The forecast counts on a migration that makes room, and can't know that its VM has died.
-        boolean hasUnnoticedCrash =
-                layout.hasUtilization()
-                        && layout.machines().stream().anyMatch(this::hasDiedUnnoticed);
+        // The forecast can't know that a VM has died which is to make room, or for which a partner
+        // stays.
+        List<String> dead = layout.machines().stream().filter(this::hasDiedUnnoticed).toList();
         List<String> running = running();
         cluster.membership().breakDown(host);
         recover();
         List<String> down = running.stream().filter(it -> !running().contains(it)).toList();
         health.tally
                 .judge(Promise.LOSS_FORECAST, down.isEmpty())
-                .unless(Exemption.UNNOTICED_CRASH, () -> hasUnnoticedCrash)
+                .unless(
+                        Exemption.UNNOTICED_CRASH,
+                        () ->
+                                dead.stream()
+                                        .anyMatch(vm ->
+                                                layout.hasUtilization()
+                                                        || down.stream()
+                                                                .allMatch(it ->
+                                                                        layout.withNeeded(it)
+                                                                                        .contains(
+                                                                                                vm)
+                                                                                || layout.withNeeded(
+                                                                                                vm)
+                                                                                        .contains(
+                                                                                                it))))
                 .unless(
                         Exemption.FAILING_MIGRATION,
                         () -> layout.hasUtilization() && !health.incompatible.isEmpty())

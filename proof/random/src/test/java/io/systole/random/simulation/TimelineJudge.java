@@ -122,7 +122,8 @@ final class TimelineJudge {
                     awaitingNotice.add(vm);
             }
             NodeName last = lastHosts.get(vm);
-            if (last == null || !cluster.running().hosts(vm).isEmpty()) awaitingNotice.remove(vm);
+            if (last == null || !cluster.running().hosts(vm).isEmpty() || diesUnseen(vm, last))
+                awaitingNotice.remove(vm);
             else if (awaitingNotice.contains(vm) && (isCopyTakenFor(vm) || isHidden(vm, last))) {
                 outages(vm).set(outages(vm).size() - 1, new Outage(End.UNNOTICED, true));
                 awaitingNotice.remove(vm);
@@ -223,12 +224,14 @@ final class TimelineJudge {
                                         : it.hasFailed());
     }
 
+    /// An unmanaged guest dies unseen with a host that shuts down in good order.
+    private boolean diesUnseen(String vm, NodeName host) {
+        return !cluster.host(host).isUp() && health.isKeptByUnmanaged(vm, layout);
+    }
+
     /// Its host is lost, or a monitor there has reported that it does not run.
     private boolean isNoticed(String vm, NodeName host) {
-        // An unmanaged guest dies unseen with a host that shuts down in good order.
-        if (!cluster.host(host).isUp())
-            return !health.isKeptByUnmanaged(vm, layout)
-                    && !CibValues.isOnline(cluster.document(), host);
+        if (!cluster.host(host).isUp()) return !CibValues.isOnline(cluster.document(), host);
         // A pending stop replaces the entry of the start, but not that of an earlier failure.
         long outdated = deniedUntil.getOrDefault(vm, 0L);
         return latest(vm, host)
