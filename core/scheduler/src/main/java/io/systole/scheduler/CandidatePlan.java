@@ -2,10 +2,12 @@ package io.systole.scheduler;
 
 import io.systole.model.Behavior;
 import io.systole.scheduler.graph.GraphWriter;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.PlanCost;
 import io.systole.scheduler.outage.PlanFaults;
+import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.recovery.AwaitedStorage;
@@ -13,7 +15,9 @@ import io.systole.scheduler.recovery.Deferral;
 import io.systole.scheduler.recovery.PostponedRecoveries;
 import io.systole.scheduler.recovery.UrgentActions;
 import io.systole.scheduler.verification.PlanVerifier;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The plan that one scheduling round has produced, with the cost by which [ReplanningLoop] compares it to others.
@@ -34,6 +38,17 @@ final class CandidatePlan {
 
     Holds holds() {
         return analysis.assignment().holds();
+    }
+
+    /// Returns the holds, with the migrations of this plan as directed moves.
+    Holds holdsWithTargets() {
+        var moves = new ArrayList<DirectedMove>();
+        for (Primitive vm : feasible().migrating()) {
+            Node target = analysis.assignment().node(vm).orElseThrow();
+            moves.add(
+                    new DirectedMove(vm, target, new DirectedMove.Spares(vm, /* isDown= */ false)));
+        }
+        return holds().with(moves, /* moreBans= */ List.of());
     }
 
     /// Returns the analysis without the actions that could never begin, or must not begin yet. A plan can contain such actions

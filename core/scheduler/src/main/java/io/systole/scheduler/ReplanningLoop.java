@@ -108,19 +108,22 @@ final class ReplanningLoop {
         if (all.isEmpty()) return best;
         List<List<Hold>> allThenEach =
                 Stream.concat(Stream.of(all), all.stream().map(List::of)).distinct().toList();
-        for (List<Hold> holds : allThenEach) {
-            Holds others = plan.holds().without(holds.stream().map(Hold::resource).toList());
-            Result waiting = runRounds(planning.apply(holdPlanner.withCompanions(others, holds)));
-            if (waiting.plan().holds().inPlace().containsAll(holds)
-                    && waiting.plan()
-                            .cost()
-                            .without(
-                                    notOwedToHolds(
-                                            holds, plan.feasible(), waiting.plan().feasible()))
-                            .isNoHigherThan(plan.cost(), mayDelayShutdown)
-                    && waiting.plan().urgent().includesBesideShutdowns(plan.urgent()))
-                return withMigrationsHeld(waiting, wanted, mayDelayShutdown);
-        }
+        // If the others take the room that is left free and so come to harm, they keep their
+        // targets.
+        for (Holds others : List.of(plan.holds(), plan.holdsWithTargets()))
+            for (List<Hold> holds : allThenEach) {
+                Holds rest = others.without(holds.stream().map(Hold::resource).toList());
+                Result waiting = runRounds(planning.apply(holdPlanner.withCompanions(rest, holds)));
+                if (waiting.plan().holds().inPlace().containsAll(holds)
+                        && waiting.plan()
+                                .cost()
+                                .without(
+                                        notOwedToHolds(
+                                                holds, plan.feasible(), waiting.plan().feasible()))
+                                .isNoHigherThan(plan.cost(), mayDelayShutdown)
+                        && waiting.plan().urgent().includesBesideShutdowns(plan.urgent()))
+                    return withMigrationsHeld(waiting, wanted, mayDelayShutdown);
+            }
         return best;
     }
 

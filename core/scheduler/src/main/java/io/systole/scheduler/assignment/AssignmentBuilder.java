@@ -208,7 +208,8 @@ final class AssignmentBuilder implements PromotionBuilder {
     public boolean keepsRole(Resource resource) {
         return isHeld(resource)
                 && resource.primitives().stream()
-                        .anyMatch(it -> initialScores.holds().holdOf(it).isPresent());
+                        .flatMap(it -> initialScores.holds().holdOf(it).stream())
+                        .anyMatch(it -> it.keepsRole(situation));
     }
 
     /// Fixes a held resource on its node and in its role before anything else is placed, so that colocated resources
@@ -218,7 +219,8 @@ final class AssignmentBuilder implements PromotionBuilder {
         Primitive resource = hold.resource();
         leaveOn(hold.node(), resource);
         Role role = situation.of(resource).role();
-        if (role == Role.PROMOTED && hold instanceof Hold) decideRole(resource, role);
+        if (role == Role.PROMOTED && hold instanceof Hold it && it.keepsRole(situation))
+            decideRole(resource, role);
         else if (nextRole(resource) == Role.STOPPED) decideRole(resource, Role.UNKNOWN);
         // If the resource is the connection to a remote node, that node counts as connected.
         resource.remoteNode()

@@ -219,7 +219,15 @@ final class PrimitiveAssigner {
                 && activity.migrations().avoided().stream()
                         .anyMatch(it -> builder.isUsable(it.target()))
                 && builder.of(activity.active().getFirst()).isClean()
-                && !builder.isOutrankedOn(activity.active().getFirst(), primitive);
+                && hasRoomToStay(primitive, activity.active().getFirst());
+    }
+
+    /// If others have taken its room, a hold gets it back. Nothing takes that of a node which is being emptied.
+    private boolean hasRoomToStay(Primitive primitive, Node node) {
+        return !builder.isOutrankedOn(node, primitive)
+                && (!countsRoom()
+                        || !builder.isUsable(node)
+                        || builder.free(node).suffices(builder.need(primitive)));
     }
 
     private CapacityFilter checkCapacity(Primitive primitive) {

@@ -88,4 +88,15 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
             case HoldReason.Plain.ROOM_TAKEN -> "it would be stopped for lack of room";
         };
     }
+
+    /// Whether a promoted resource also keeps its role. The source of a resync need not if all its VMs are down: they may start on
+    /// the other copy, which reads from it.
+    public boolean keepsRole(Situation situation) {
+        return !(reason instanceof HoldReason.LastCopy(var it)
+                && it.isBehind()
+                && !it.vms().isEmpty()
+                && it.vms().stream()
+                        .flatMap(id -> situation.inventory().resource(id).stream())
+                        .noneMatch(vm -> situation.isServing((Primitive) vm)));
+    }
 }

@@ -160,9 +160,9 @@ record PacemakerComparison(
                 : harm;
     }
 
-    /// A service moves to be with a VM that Pacemaker interrupts.
+    /// A service moves or stops, because it must be with a VM that Pacemaker interrupts.
     private boolean sparesPartner(Loss loss, StockPlan stock) {
-        return loss.harm() == Harm.SERVICE_RESTARTS
+        return (loss.harm() == Harm.SERVICE_RESTARTS || loss.harm() == Harm.SERVICE_STOPS)
                 && facts.constraints().colocations(loss.resource()).stream()
                         .filter(it -> it.score().isInfinity())
                         .flatMap(it -> it.partnerOf(loss.resource()).primitives().stream())

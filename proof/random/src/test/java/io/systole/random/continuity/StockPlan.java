@@ -10,7 +10,6 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.need.ReplicationFinder;
-import io.systole.scheduler.storage.Replication;
 import io.systole.scheduler.verification.PlanVerifier;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionRun;
@@ -153,9 +152,7 @@ final class StockPlan {
 
     private boolean hasOldData(Primitive vm, Node host) {
         return ReplicationFinder.find(facts.situation(), facts::constraints).stream()
-                .anyMatch(it ->
-                        it.vms().contains(vm.id())
-                                && it.on(host.name()) == Replication.Copy.DISCONNECTED);
+                .anyMatch(it -> it.vms().contains(vm.id()) && it.on(host.name()).isOld());
     }
 
     /// Its host shuts down, and all others report that they can't run it.
