@@ -109,8 +109,10 @@ class LibvirtIT {
                 target.run("cp /shared/vm1.xml /etc/guest.xml");
                 until("the guest is taken over", () -> facts(source).isEmpty());
                 cluster.untilIdle();
+                assertEquals(List.of(), watch.interruptionsOfGuests());
 
                 // The agent reports the stop as done, before any monitor has missed the file.
+                String domainId = target.run("virsh domid vm1");
                 target.run(
                         "crm_resource --resource vm1 --meta --set-parameter allow-migrate -v false");
                 target.run("rm /etc/guest.xml; crm_standby --node " + target + " --update on");
@@ -120,7 +122,7 @@ class LibvirtIT {
                 until("the guest is taken over again", () -> facts(source).isEmpty());
                 cluster.untilIdle();
                 assertEquals(List.of(), watch.operations("start", "vm1"));
-                assertEquals(List.of(), watch.interruptionsOfGuests());
+                assertEquals(domainId, target.run("virsh domid vm1"));
                 assertEquals(List.of(), cluster.stockActions());
             }
         }

@@ -64,15 +64,16 @@ public final class Assigner {
     }
 
     /// A resource that is migrating to a node, or has to stay on one, takes its capacity there before anything else is
-    /// placed. Under `continuity` that includes a resource that the cluster may not stop.
+    /// placed. Under `continuity` that includes a resource that the cluster may not stop, wherever it is active.
     private static void reserve(Primitive resource, AssignmentContext context) {
         var activity = context.situation.of(resource);
         Optional<Node> required = context.builder.requiredNode(resource);
         if (required.isPresent()) context.builder.reserve(resource, required.get());
         else if (!activity.managed() && context.inventory.policy().has(Behavior.BALANCE_CALMLY))
-            context.situation
-                    .currentNode(resource)
-                    .ifPresent(node -> context.builder.reserve(resource, node));
+            for (Node node : activity.active())
+                if (context.situation.currentNode(resource).orElseThrow() == node)
+                    context.builder.reserve(resource, node);
+                else context.builder.loads().reserve(node, context.builder.need(resource));
     }
 
     /// Places the connections to remote nodes. A connection whose migration is half done prefers the target of that

@@ -21,10 +21,12 @@ public final class CapacityLedger {
     public CapacityLedger(Situation situation, Assignment assignment) {
         this.situation = situation;
         for (Primitive it : situation.inventory().primitives())
-            assignment
-                    .node(it)
-                    .ifPresent(
-                            node -> placed.computeIfAbsent(node, _ -> new ArrayList<>()).add(it));
+            // What the cluster may not stop stays wherever it is active.
+            for (Node node :
+                    situation.of(it).managed()
+                            ? assignment.node(it).stream().toList()
+                            : situation.of(it).active())
+                placed.computeIfAbsent(node, _ -> new ArrayList<>()).add(it);
     }
 
     /// Returns what these claims leave of the node's capacity.

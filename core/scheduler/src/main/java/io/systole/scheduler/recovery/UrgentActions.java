@@ -106,6 +106,7 @@ public final class UrgentActions {
                 .flatMap(it -> it.dependent().primitives().stream())
                 .anyMatch(it ->
                         it.isUnique()
+                                && situation.of(it).managed()
                                 && it.targetRole() != Role.STOPPED
                                 && !situation.isServing(it)
                                 && planned.assignment().node(it).isEmpty());
