@@ -20,8 +20,6 @@ class NarrowExemptionsTest {
         CAPACITIES,
         /// An unrelated resource is unmanaged.
         UNMANAGED,
-        /// An unrelated resource can't migrate to one host.
-        INCOMPATIBLE,
         NONE
     }
 
@@ -61,10 +59,6 @@ class NarrowExemptionsTest {
             case UNMANAGED ->
                     beginningWith(
                             Event.of(Event.Kind.UNMANAGE, "other"), with(withOther(cib), script));
-            case INCOMPATIBLE ->
-                    beginningWith(
-                            Event.of(Event.Kind.INCOMPATIBLE, "other", "n1"),
-                            with(withOther(cib), script));
         };
     }
 

@@ -268,7 +268,9 @@ final class StatusJudge {
         hosts.forEach(cluster.membership()::shutDown);
         recover();
         List<String> stopped =
-                before.keySet().stream().filter(it -> interruptions(it) > before.get(it)).toList();
+                before.keySet().stream()
+                        .filter(it -> interruptions(it) > before.getOrDefault(it, 0))
+                        .toList();
         health.tally
                 .judge(Promise.SHUTDOWN_FORECAST, stopped.isEmpty())
                 .unless(Exemption.UNNOTICED_CRASH, () -> hasUnnoticedCrash)
