@@ -28,7 +28,7 @@ public enum Exemption {
     ERASED_STORAGE_FAILURE("reference/storage.md#what-continuity-does-without-the-constraints"),
     /// The host lacks the VM's definition, so that its agent can't see the guest.
     HIDDEN_GUEST("reference/migrations.md#a-stray-guest"),
-    /// No hypervisor's report tells a paused copy from the guest.
+    /// Without the hypervisor's report, a paused copy looks like the running guest.
     PAUSED_COPY("reference/limits.md#failed-migrations"),
     /// The host's `systoled` hangs.
     STALE_FACTS("reference/limits.md#host-facts"),
