@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /// may be avoidable, these alternatives are tried in turn ("room" is free capacity on a node):
 ///
 /// 1. No running service loses its room to another resource.
-/// 2. For VMs that are down, an instance is promoted where they have room, or other VMs migrate to make room.
+/// 2. VMs that are down return to their [former hosts][RoomCandidates#withFormerHosts], an instance is promoted where they have room, or other VMs migrate to make room.
 /// 3. The moves that were skipped as mere preferences are made.
 /// 4. Less important resources give up their room, or the promoted instance that they use.
 /// 5. Resources are placed as Pacemaker would place them ([PacemakerPlacement]).
@@ -167,7 +167,8 @@ final class ReplanningLoop {
     }
 
     private Result withRoomFound(Result first, RoomCandidates room) {
-        Result best = tryAlternative(first, room::withPromotionNearRoom);
+        Result best = tryAlternative(first, room::withFormerHosts);
+        best = tryAlternative(best, room::withPromotionNearRoom);
         best = withSkippedMoves(tryAlternative(best, room::withRoomForStopped));
         return tryAlternative(withOthersDisplaced(best, room), room::withSwitchover);
     }

@@ -206,6 +206,8 @@ public final class Schedule {
 
     /// Returns when the plan may change although the CIB does not.
     public Optional<Instant> recheckBy() {
+        // The deferred actions add the ends of their waits.
+        deferred();
         return situation.recheckBy();
     }
 

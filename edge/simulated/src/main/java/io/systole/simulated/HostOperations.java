@@ -252,15 +252,19 @@ final class HostOperations {
                 .orElse(true);
     }
 
-    /// Sets the promotion score after a start, as the agent of a promotable clone would.
+    /// Sets the promotion score after a start and removes it after a stop, as the agent of a promotable clone would.
     private void setPromotionScore(NodeRef node, Step step) {
         String resource = historyId(step);
-        if (!step.operation().equals(Task.START) || !resources.promotable().contains(resource))
-            return;
+        if (!resources.promotable().contains(resource)) return;
         String name = AgentAttributes.SCORE + resource;
-        attributes
-                .promotionScore(node.name(), resource)
-                .ifPresent(score -> cibManager.change(node, it -> it.setAttribute(name, score)));
+        if (step.operation().equals(Task.START))
+            attributes
+                    .promotionScore(node.name(), resource)
+                    .ifPresent(
+                            score -> cibManager.change(node, it -> it.setAttribute(name, score)));
+        else if (step.operation().equals(Task.STOP)
+                && attributes.promotionScore(node.name(), resource).isPresent())
+            cibManager.change(node, it -> it.removeAttribute(name));
     }
 
     /// Records the effect of a successful step on a remote node, which is online while its connection, the resource of the

@@ -14,7 +14,9 @@ import io.systole.scheduler.placement.FixedPlacement;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.replanning.AvailableNodes;
+import io.systole.scheduler.situation.FormerHosts;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -37,7 +39,7 @@ public final class RoomCandidates {
     }
 
     /// Returns the present holds. If others take the room of a service or exclude it, so that it stops or its move interrupts a VM,
-    /// adds fixed placements that keep the service on its node, and likewise every resource that the plan does not move. Resources
+    /// adds fixed placements that keep the service on its node, and likewise what stops with it, and every resource that the plan does not move. Resources
     /// whose node is decided by an unfinished migration are left alone.
     public Holds withRoomKept(ImpactAnalysis analysis) {
         var assignment = analysis.assignment();
@@ -56,12 +58,16 @@ public final class RoomCandidates {
             return assignment.holds();
         // A directed move to the resource's own node keeps it there. The purpose is for `why`.
         var purpose = new DirectedMove.Spares(crowdedOut.getFirst(), /* isDown= */ true);
+        var kept = new HashSet<>(crowdedOut);
+        for (Interruption it : analysis.interruptions())
+            if (it.to().isEmpty() && crowdedOut.contains(it.cause().root()))
+                kept.add(it.resource());
         var placements = new ArrayList<FixedPlacement>();
         for (Node node : situation.inventory().nodes())
             for (Primitive it : situation.runningOn(node))
                 if (review.running().canBeHeld(it)
                         && !review.running().settlesMigration(it)
-                        && (crowdedOut.contains(it) || assignment.isOn(it, node)))
+                        && (kept.contains(it) || assignment.isOn(it, node)))
                     placements.add(new DirectedMove(it, node, purpose));
         return assignment.holds().with(placements, /* moreBans= */ List.of());
     }
@@ -156,6 +162,27 @@ public final class RoomCandidates {
             }
         }
         return review.holds();
+    }
+
+    /// Returns the present holds, with all that returns after `systole shutdown` on its former host, where it had room.
+    public Holds withFormerHosts(ImpactAnalysis analysis) {
+        var review = planner.review(analysis);
+        var nodes = new AvailableNodes(review);
+        var hosts = FormerHosts.in(review.situation());
+        hosts.entrySet()
+                .removeIf(it ->
+                        review.situation().of(it.getKey()).isActive()
+                                || !review.assignment().isManaged(it.getKey())
+                                || it.getKey().targetRole() == Role.STOPPED
+                                || !nodes.isSuitable(it.getKey(), it.getValue())
+                                || review.assignment()
+                                        .initialScores(it.getKey())
+                                        .of(it.getValue())
+                                        .isNegative());
+        var moves = new ArrayList<DirectedMove>();
+        hosts.forEach((resource, node) ->
+                moves.add(new DirectedMove(resource, node, new DirectedMove.Returns())));
+        return review.holds().with(moves, /* moreBans= */ List.of());
     }
 
     /// Returns the present holds, changed by the [Displacement]s for these resources.

@@ -18,15 +18,21 @@ public final class CapacityLedger {
     private final Situation situation;
     private final Map<Node, List<Primitive>> placed = new HashMap<>();
 
+    /// The VMs that are being looked for, on each node that is probed.
+    private final Map<Node, List<Primitive>> probed = new HashMap<>();
+
     public CapacityLedger(Situation situation, Assignment assignment) {
         this.situation = situation;
-        for (Primitive it : situation.inventory().primitives())
+        for (Primitive it : situation.inventory().primitives()) {
+            for (Node node : situation.of(it).migration().toProbe())
+                probed.computeIfAbsent(node, _ -> new ArrayList<>()).add(it);
             // What the cluster may not stop stays wherever it is active.
             for (Node node :
                     situation.of(it).managed()
                             ? assignment.node(it).stream().toList()
                             : situation.of(it).active())
                 placed.computeIfAbsent(node, _ -> new ArrayList<>()).add(it);
+        }
     }
 
     /// Returns what these claims leave of the node's capacity.
@@ -46,5 +52,14 @@ public final class CapacityLedger {
         var claims = new LinkedHashSet<>(situation.runningOn(node));
         claims.addAll(afterPlan(node));
         return claims;
+    }
+
+    /// Whether the node would lack room for an arrival if the probes found there what they look for.
+    public boolean isExceededWhileProbing(Node node, Primitive arriving) {
+        if (!probed.containsKey(node)) return false;
+        var claims = new LinkedHashSet<>(afterPlan(node));
+        if (!claims.addAll(probed.get(node))) return false;
+        claims.remove(arriving);
+        return !free(node, claims).suffices(Utilization.neededBy(arriving));
     }
 }

@@ -70,6 +70,13 @@ final class NeededResources {
                         && input.action().is(Task.STOP)
                         && !review.analysis().plan().isRunnable(input.action()))
                     input.action().primitive().ifPresent(withImpossibleStop::add);
+        for (PlannedAction action : review.analysis().plan().actions())
+            if (action.is(Task.STOP)
+                    && action.isRequired()
+                    && !review.analysis().plan().isRunnable(action))
+                action.primitive()
+                        .filter(it -> !it.isUnique() && review.assignment().node(it).isPresent())
+                        .ifPresent(withImpossibleStop::add);
         for (PlannedAction action : review.analysis().plan().chosen())
             action.primitive()
                     .ifPresent(

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +79,7 @@ public final class PlanCost {
                         new Loss(
                                 it,
                                 countsAsVm(it) ? Harm.VM_STAYS_DOWN : Harm.SERVICE_STAYS_DOWN,
-                                /* isAvoidable= */ analysis.assignment().node(it).isEmpty(),
+                                /* isAvoidable= */ lacksPlace(it, analysis),
                                 /* outweighsDrain= */ countsAsVm(it)));
         this.losses = found.stream().sorted(Loss.BY_WEIGHT.reversed()).toArray(Loss[]::new);
         this.faultCounter = faults;
@@ -96,6 +97,17 @@ public final class PlanCost {
                         .filter(it -> !resources.contains(it.resource()))
                         .toArray(Loss[]::new),
                 this::faults);
+    }
+
+    /// Whether the resource has no node, or depends on a clone of which no instance may have found room.
+    private static boolean lacksPlace(Primitive resource, ImpactAnalysis analysis) {
+        Predicate<Primitive> isUnplaced = it -> analysis.assignment().node(it).isEmpty();
+        return isUnplaced.test(resource)
+                || (analysis.situation().inventory().options().countsCapacity()
+                        && analysis.constraints().dependencies(resource).stream()
+                                .filter(it -> !it.isUnique() && !it.utilization().isEmpty())
+                                .map(ServingInstances::interchangeableWith)
+                                .anyMatch(it -> it.stream().allMatch(isUnplaced)));
     }
 
     private static boolean countsAsVm(Primitive resource) {

@@ -22,6 +22,9 @@ public record DirectedMove(Primitive resource, Node node, Purpose purpose)
     /// The resource frees its node `home`, and waits on a third node until its real `target` is free.
     public record AwaitsTarget(Node home, Node target) implements Purpose {}
 
+    /// The resource returns to where it ran before `systole shutdown`.
+    public record Returns() implements Purpose {}
+
     /// The resource is placed as part of an alternative plan that should cost less. The node may be the one where it already
     /// runs.
     ///
@@ -46,6 +49,7 @@ public record DirectedMove(Primitive resource, Node node, Purpose purpose)
             case TakesRoom(var other) -> other + " makes room for it there";
             case AwaitsTarget(var home, var target) ->
                     "it makes room on " + home + " until " + target + " is free";
+            case Returns _ -> "it ran there before the shutdown";
             case Spares it -> it.describe();
         };
     }
@@ -55,7 +59,7 @@ public record DirectedMove(Primitive resource, Node node, Purpose purpose)
         return switch (purpose) {
             case Avoids it -> Optional.of(it.instance());
             case MakesRoom it -> Optional.of(it.other());
-            case TakesRoom _, AwaitsTarget _, Spares _ -> Optional.empty();
+            case TakesRoom _, AwaitsTarget _, Returns _, Spares _ -> Optional.empty();
         };
     }
 }

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 ///   the next transition, in which web can leave or stop first.
 /// - web's migration is unfinished, and db would restart on any node, because db's definition has changed or db is active twice.
 /// - The cluster manages web but can't stop it now: web's location is in doubt, or a dependant of web is blocked.
+/// - web is an unmanaged VM, and db is healthy storage beneath it, which would restart because a lower layer has failed.
 public final class PostponedRecoveries {
     private PostponedRecoveries() {}
 
@@ -70,7 +71,27 @@ public final class PostponedRecoveries {
                                 && candidate.primitive().filter(running::mustStop).isEmpty())
                             postponed.add(candidate);
                 });
+        for (Primitive vm : situation.inventory().primitives())
+            if (vm.isVm() && !situation.of(vm).managed() && situation.isServing(vm))
+                for (PlannedAction candidate : plan.chosen())
+                    if (takesDownDependency(candidate, vm, needs)
+                            && takesHealthyStorage(candidate, vm, running))
+                        postponed.add(candidate);
         return postponed;
+    }
+
+    private static boolean takesHealthyStorage(
+            PlannedAction action, Primitive vm, RunningResources running) {
+        var situation = running.situation();
+        return action.primitive()
+                        .filter(it -> it.agent().isStorage() && !situation.of(it).failed())
+                        .filter(it -> !running.mustStop(it))
+                        .isPresent()
+                && action.node()
+                        .filter(situation.of(vm).active()::contains)
+                        .filter(it ->
+                                situation.of(it).isClean() && !situation.of(it).shuttingDown())
+                        .isPresent();
     }
 
     /// Returns the node to which the VM has migrated, if the plan only finishes that: with `migrate_from`, or by stopping

@@ -38,6 +38,8 @@ public enum Exemption {
     OUTAGE_NOT_SEEN("reference/continuity.md#dependencies-hold"),
     /// A clean-up has erased the record of a resource that runs.
     CLEANED_UP("reference/continuity.md#when-there-is-not-room-for-all"),
+    /// A probe, as after a clean-up, has replaced the record of a start.
+    ERASED_START("operate/power-failures.md#boot-storms"),
     /// A new DC has erased the record of a migration, and with it the name of the target.
     ERASED_MIGRATION("reference/migrations.md#elections-and-joins"),
     /// Another fault or an operation has coincided with the outage of the storage.

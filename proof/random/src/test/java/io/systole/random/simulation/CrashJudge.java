@@ -59,7 +59,8 @@ final class CrashJudge {
     private Optional<Exemption> exemption(String vm) {
         if (health.unmanaged.contains(vm)) return Optional.of(Exemption.UNMANAGED);
         if (health.hasStaleFacts) return Optional.of(Exemption.STALE_FACTS);
-        if (!health.unclean.isEmpty()) return Optional.of(Exemption.FAILED_STOP);
+        if (health.isKeptByFailedStop(vm, layout, cluster.running()))
+            return Optional.of(Exemption.FAILED_STOP);
         return health.everFailed.contains(vm)
                         || health.faulty.contains(vm)
                         || layout.blocksOnFailure()

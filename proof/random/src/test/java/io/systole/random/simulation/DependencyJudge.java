@@ -111,7 +111,9 @@ final class DependencyJudge {
                 .judge(Promise.DEPENDANT_RESTARTS, !runs(then))
                 .unless(Exemption.HIDDEN_GUEST, () -> isOutOfSight(then))
                 .unless(Exemption.UNMANAGED, () -> health.isKeptByUnmanaged(then, layout))
-                .unless(Exemption.FAILED_STOP, () -> !health.unclean.isEmpty());
+                .unless(
+                        Exemption.FAILED_STOP,
+                        () -> health.isKeptByFailedStop(then, layout, cluster.running()));
     }
 
     private boolean isOutOfSight(String vm) {

@@ -85,7 +85,8 @@ record EventPlayer(
             case MIGRATE ->
                     change(it -> MigrationRule.begin(it, event.text(0), event.host(1), now));
             case BAN -> {
-                health.banned.add(new Health.Place(event.text(0), event.host(1)));
+                for (String part : ResourceSettings.primitives(cluster.document(), event.text(0)))
+                    health.banned.add(new Health.Place(part, event.host(1)));
                 var ban =
                         new PlacementPin(PlacementPin.Kind.AVOID, event.host(1), Optional.empty());
                 change(it -> ban.in(it, event.text(0)));
@@ -98,6 +99,7 @@ record EventPlayer(
             }
             case RELEASE_ALL -> {
                 health.released.addAll(health.unmanaged);
+                health.banned.clear();
                 for (String resource : layout.resources())
                     change(it ->
                             ResourceSettings.managed(

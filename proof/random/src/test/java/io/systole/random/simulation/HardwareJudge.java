@@ -97,11 +97,11 @@ final class HardwareJudge {
                     "%s migrates to %s, whose processor lacks its features".formatted(vm, target));
         arrives(vm, source, target);
         if (!hasReported(target, MemoryReport.ATTRIBUTE) || room.isInForce()) return;
-        // A host that can't wait sends its VMs to the one that lacks the least.
-        if (cannotWait(source)) return;
         health.tally
                 .judge(Promise.FITS_MEASURED, hardware.fits(vm, target))
-                .unless(Exemption.MIGRATION_CANNOT_WAIT, () -> hasFailedDisk(vm))
+                .unless(
+                        Exemption.MIGRATION_CANNOT_WAIT,
+                        () -> cannotWait(source) || hasFailedDisk(vm))
                 .unless(
                         Exemption.PARTNER,
                         () ->

@@ -3,6 +3,7 @@ package io.systole.random.simulation;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.random.promise.Tally;
+import io.systole.simulated.ActualResources;
 import io.systole.simulated.SimulatedHost;
 import java.time.Instant;
 import java.util.Collections;
@@ -137,6 +138,15 @@ final class Health {
     /// Whether the resource is unmanaged, or something that needs it, so that it can't be stopped.
     boolean isKeptByUnmanaged(String resource, Layout layout) {
         return unmanaged.stream().anyMatch(it -> layout.withNeeded(it).contains(resource));
+    }
+
+    /// Whether a stop has failed on the resource's host, or of something that it needs or that needs it.
+    boolean isKeptByFailedStop(String resource, Layout layout, ActualResources running) {
+        return !Collections.disjoint(unclean, running.hosts(resource))
+                || failedStops.stream()
+                        .anyMatch(it ->
+                                layout.withNeeded(it).contains(resource)
+                                        || layout.withNeeded(resource).contains(it));
     }
 
     /// Whether the host is up, and neither a request nor a failed stop keeps the resource away from it.

@@ -193,8 +193,11 @@ final class JudgedCluster {
     private void pass(Duration time) {
         Instant end = cluster.now().plus(time);
         advance(cluster.now());
-        while (cluster.nextEvent().isAfter(cluster.now()) && cluster.nextEvent().isBefore(end))
+        // With nothing to come, the next event is now.
+        for (int inPlace = 0; inPlace < 2 && cluster.nextEvent().isBefore(end); ) {
+            inPlace = cluster.nextEvent().isAfter(cluster.now()) ? 0 : inPlace + 1;
             advance(cluster.nextEvent());
+        }
         advance(end);
     }
 
@@ -223,7 +226,6 @@ final class JudgedCluster {
         cluster.runTo(next);
         if (!cluster.coordinator().equals(dc)) health.lastControllerLoss = next;
         if (members() > members) delays.reset();
-        if (members() > members || !cluster.coordinator().equals(dc)) power.historiesRewritten();
         if (health.isSupervised) calls.forEach(this::noticeAbort);
         hardware.report();
         player.noteFrozen();

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// `systole shutdown` stops everything in order, without a migration or a fencing, and what ran comes back. No more VMs boot at a
 /// time than `start-limit` allows.
@@ -39,6 +41,9 @@ final class PowerJudge {
     private List<String> ran = List.of();
     private int startLimit = Integer.MAX_VALUE;
     private final Map<String, Instant> boots = new HashMap<>();
+
+    /// The VMs whose host has probed them since their start.
+    private final Set<String> probed = new HashSet<>();
 
     PowerJudge(SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
         this.cluster = cluster;
@@ -61,12 +66,7 @@ final class PowerJudge {
             case LIMIT_STARTS -> startLimit = Integer.parseInt(event.text(0));
             // A VM with a check boots until that passes.
             case CHECK -> startLimit = Integer.MAX_VALUE;
-            // These erase the record of a start.
-            case CLEAN_UP, SET_PARAMETER -> boots.clear();
-            case KILL_CONTROLLER -> {
-                boots.clear();
-                witnesses.remove(event.host(0));
-            }
+            case KILL_CONTROLLER -> witnesses.remove(event.host(0));
             default -> {}
         }
     }
@@ -74,11 +74,6 @@ final class PowerJudge {
     /// To be called whenever time has passed.
     void update() {
         witnesses.removeIf(it -> !cluster.host(it).isUp());
-    }
-
-    /// The DC rewrites its histories when a host joins, or when it is new.
-    void historiesRewritten() {
-        boots.clear();
     }
 
     boolean isPlanOfShutdown() {
@@ -107,6 +102,8 @@ final class PowerJudge {
                                             "%s is stopped before its dependant %s"
                                                     .formatted(resource, it.then())));
         if (call.is(Task.STOP) || call.is(Task.MIGRATE_TO)) boots.remove(resource);
+        if (call.is(Task.MONITOR) && !call.recurs() && cluster.running().runs(resource, host))
+            probed.add(resource);
         if (call.is(Task.START) && layout.machines().contains(resource)) noteBoot(resource);
     }
 
@@ -118,9 +115,17 @@ final class PowerJudge {
                                 || health.faulty.contains(it.getKey())
                                 || (!runs(it.getKey()) && it.getValue().isBefore(cluster.now())));
         boots.put(vm, cluster.now());
+        probed.remove(vm);
         if (startLimit < Integer.MAX_VALUE)
             health.tally
                     .judge(Promise.START_LIMIT, boots.size() <= startLimit)
+                    .unless(
+                            Exemption.ERASED_START,
+                            () ->
+                                    boots.keySet().stream()
+                                                    .filter(it -> !probed.contains(it))
+                                                    .count()
+                                            <= startLimit)
                     .orElse(() -> broken.accept(vm + " boots beyond the start-limit"));
     }
 
@@ -137,7 +142,7 @@ final class PowerJudge {
                     .orElse(() -> broken.accept(it + " outlives the shutdown"));
     }
 
-    /// What ran may have been only kept on a drained or banned host, or may now lose its room to something that was down.
+    /// What ran may now lose its room to something that was down.
     void expectReturn() {
         if (!witnesses.isEmpty() || !cluster.hosts().stream().allMatch(SimulatedHost::isUp)) return;
         for (String it : ran)
@@ -146,8 +151,15 @@ final class PowerJudge {
                     .unless(Exemption.UNMANAGED, () -> health.needsUnmanaged(it, layout))
                     .unless(
                             Exemption.DRAINED_OR_BANNED,
-                            () -> !health.drained.isEmpty() || !health.banned.isEmpty())
-                    .unless(Exemption.FAILED_STOP, () -> !health.unclean.isEmpty())
+                            () -> isLeftWithoutHost(it, this::isRequestedAway))
+                    .unless(
+                            Exemption.FAILED_STOP,
+                            () ->
+                                    isLeftWithoutHost(
+                                            it,
+                                            (resource, host) ->
+                                                    isRequestedAway(resource, host)
+                                                            || health.unclean.contains(host)))
                     .unless(
                             Exemption.OWN_FAILURE,
                             () -> layout.withNeeded(it).stream().anyMatch(this::hasFailed))
@@ -159,6 +171,26 @@ final class PowerJudge {
                                                     || !health.failedOn.isEmpty()
                                                     || !health.undefined.isEmpty()))
                     .orElse(() -> broken.accept(it + " does not return after the shutdown"));
+    }
+
+    private boolean isRequestedAway(String resource, NodeName host) {
+        return health.drained.contains(host)
+                || health.banned.contains(new Health.Place(resource, host));
+    }
+
+    /// Whether no host is left for the resource with all that it needs. Where resources compete for hosts or stop on a drain, one
+    /// that is closed to any of them is enough.
+    private boolean isLeftWithoutHost(String resource, BiPredicate<String, NodeName> isClosed) {
+        Set<String> needed = layout.withNeeded(resource);
+        var hosts = cluster.hosts().stream().map(SimulatedHost::name).toList();
+        if (layout.hasUtilization()) health.banned.forEach(it -> needed.add(it.resource()));
+        Predicate<NodeName> isLost =
+                host -> needed.stream().anyMatch(it -> isClosed.test(it, host));
+        return layout.hasUtilization()
+                        || layout.stopsOnDrain()
+                        || needed.stream().anyMatch(layout::hasPartner)
+                ? hosts.stream().anyMatch(isLost)
+                : hosts.stream().allMatch(isLost);
     }
 
     private boolean hasFailed(String resource) {

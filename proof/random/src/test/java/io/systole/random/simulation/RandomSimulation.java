@@ -319,7 +319,12 @@ final class RandomSimulation {
                 pass(Duration.ofSeconds(choices.nextInt(8) == 0 ? 400 : choices.nextInt(60)));
             }
         }
-        if (choices.nextBoolean()) judged.apply(Kind.EXPECT_RETURN);
+        if (choices.nextBoolean()) return;
+        if (choices.nextBoolean()) {
+            judged.apply(Kind.RELEASE_ALL);
+            undrain();
+        }
+        judged.apply(Kind.EXPECT_RETURN);
     }
 
     private void passWithEvent(Duration time, Random choices) {

@@ -163,7 +163,8 @@ final class RequestJudge {
     /// Where the configuration or an earlier failure may keep it, only the report is judged.
     private Optional<Exemption> exemption(String vm) {
         if (health.needsUnmanaged(vm, layout)) return Optional.of(Exemption.UNMANAGED);
-        if (!health.unclean.isEmpty()) return Optional.of(Exemption.FAILED_STOP);
+        if (health.isKeptByFailedStop(vm, layout, cluster.running()))
+            return Optional.of(Exemption.FAILED_STOP);
         if (cluster.hosts().stream().filter(it -> canTake(it, vm)).allMatch(this::seemsFuller))
             return Optional.of(Exemption.UNNOTICED_CRASH);
         if (layout.hasPartner(vm)) return Optional.of(Exemption.PARTNER);
