@@ -17,7 +17,6 @@ import io.systole.scheduler.recovery.UrgentActions;
 import io.systole.scheduler.verification.PlanVerifier;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The plan that one scheduling round has produced, with the cost by which [ReplanningLoop] compares it to others.
@@ -48,7 +47,7 @@ final class CandidatePlan {
             moves.add(
                     new DirectedMove(vm, target, new DirectedMove.Spares(vm, /* isDown= */ false)));
         }
-        return holds().with(moves, /* moreBans= */ List.of());
+        return holds().with(moves);
     }
 
     /// Returns the analysis without the actions that could never begin, or must not begin yet. A plan can contain such actions
@@ -63,7 +62,7 @@ final class CandidatePlan {
     /// include restarts for a changed definition (`isRedefined`).
     private ImpactAnalysis withoutStuckActions() {
         var situation = analysis.situation();
-        if (!situation.inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS)) return analysis;
+        if (!situation.follows(Behavior.RESOLVE_STUCK_ACTIONS)) return analysis;
         var omitted = new LinkedHashSet<>(analysis.stuckActions());
         omitted.addAll(AwaitedStorage.of(situation, analysis.constraints().all(), analysis.plan()));
         omitted.addAll(

@@ -42,7 +42,7 @@ public final class ReplacedDigests {
                         history.node().name() + " " + entry.attribute("id", ""),
                         situation.digests().expected(history.resource(), history.node(), entry));
         var unfencing = new UnfencingDigests(situation);
-        for (var node : situation.inventory().nodes()) {
+        for (var node : situation.nodes()) {
             var summary = unfencing.of(node);
             // A node's unfencing summaries list several digests, which are extracted in their
             // order.

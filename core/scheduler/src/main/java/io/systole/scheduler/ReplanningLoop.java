@@ -151,7 +151,7 @@ final class ReplanningLoop {
         var room = new RoomCandidates(holdPlanner);
         Result plain = planCandidate(first);
         // An alternative would find room for what is meant to be down.
-        if (first.analysis().situation().inventory().options().stopAll()) return plain;
+        if (first.analysis().situation().options().stopAll()) return plain;
         // Keeping all in place may pay only once room has been found for those that it leaves down.
         Result best =
                 alternative(plain, room::withRoomKept)
@@ -212,7 +212,7 @@ final class ReplanningLoop {
     private Result withTargetsInTurn(Result best) {
         List<Holds.Ban> bans = TargetRotation.bans(best.plan().feasible());
         while (!bans.isEmpty()) {
-            Holds holds = best.plan().holds().with(/* more= */ List.of(), bans);
+            Holds holds = best.plan().holds().withBans(bans);
             if (holds.equals(best.plan().holds())) break;
             Result other = planCandidate(holds);
             List<Primitive> tooLarge =
@@ -309,11 +309,10 @@ final class ReplanningLoop {
                         .map(it -> new DirectedMove(it.leader(), it.target(), purpose))
                         .toList();
         Holds holds = withoutMoves.plan().holds();
-        Result best =
-                withoutMoves.orCheaper(planCandidate(holds.with(moves, /* moreBans= */ List.of())));
+        Result best = withoutMoves.orCheaper(planCandidate(holds.with(moves)));
         if (!best.equals(withoutMoves) && moves.size() > 1)
             for (DirectedMove move : moves.stream().limit(MAX_SINGLE_MOVES).toList()) {
-                Holds withOneMove = holds.with(List.of(move), /* moreBans= */ List.of());
+                Holds withOneMove = holds.with(List.of(move));
                 best = best.orCheaper(planCandidate(withOneMove));
             }
         return best;

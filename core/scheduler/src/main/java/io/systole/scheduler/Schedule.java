@@ -105,15 +105,11 @@ public final class Schedule {
     /// can't be stopped yet. The explanation still includes the postponed actions.
     private Set<PlannedAction> postponedBoots() {
         ActionPlan whole = analysis.plan();
-        var starts =
-                whole.chosen().stream().filter(it -> it.is(Task.START) && !it.isPseudo()).toList();
+        var starts = whole.chosen().stream().filter(it -> it.performs(Task.START)).toList();
         if (starts.isEmpty() || !input.policy().has(Behavior.RESTART_AFTER_BOOT)) return Set.of();
         var postponed =
                 PostponedBoots.of(situation, new Needs(constraints), whole::probes, whole::stops);
-        var boots =
-                starts.stream()
-                        .filter(it -> it.primitive().filter(postponed::contains).isPresent())
-                        .toList();
+        var boots = starts.stream().filter(it -> it.isOf(postponed::contains)).toList();
         return Deferral.of(boots, analysis);
     }
 
@@ -302,7 +298,7 @@ public final class Schedule {
     /// Returns the resources that stay on a drained node because they are unmanaged or blocked.
     public List<HeldResource> unmanagedOnDrainedNodes() {
         var found = new ArrayList<HeldResource>();
-        for (Primitive it : situation.inventory().primitives()) {
+        for (Primitive it : situation.primitives()) {
             var activity = situation.of(it);
             if (activity.managed() || activity.migration().isInDoubt() || it.isFenceDevice())
                 continue;

@@ -93,8 +93,16 @@ public final class HistoryEntry implements Attributed {
         return interval;
     }
 
+    public boolean is(TaskName other) {
+        return task.equals(other);
+    }
+
+    public boolean isRecurring() {
+        return interval.isRecurring();
+    }
+
     public boolean isProbe() {
-        return task.equals(Task.MONITOR) && !interval.isRecurring();
+        return is(Task.MONITOR) && !isRecurring();
     }
 
     /// Whether this records the last failure rather than the last result.

@@ -82,8 +82,8 @@ record MonitorHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
     /// Whether the entry is a recurring monitor that expects the resource to run. Monitors of the role `Stopped` are left
     /// out.
     private static boolean isRecurringMonitor(HistoryEntry entry) {
-        return entry.interval().isRecurring()
-                && entry.task().equals(Task.MONITOR)
+        return entry.isRecurring()
+                && entry.is(Task.MONITOR)
                 && (entry.expectedExitCode() == ExitCode.OK
                         || entry.expectedExitCode() == ExitCode.PROMOTED);
     }

@@ -259,7 +259,7 @@ final class PrimitiveAssigner {
     private Node preferRoom(Primitive primitive, Node best) {
         if (!countsRoom()
                 || !primitive.isUnique()
-                || context.situation.of(primitive).active().contains(best)
+                || context.situation.isActiveOn(primitive, best)
                 || fitsBesideResidents(primitive, best)
                 || !needOfAll(primitive).equals(builder.need(primitive))) return best;
         NodeScores located = builder.initialScores(primitive);

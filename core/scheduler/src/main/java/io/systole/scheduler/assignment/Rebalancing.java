@@ -46,7 +46,7 @@ final class Rebalancing {
                 .flatMap(it -> constraints.withThis(it).stream())
                 .filter(it -> it.score().isMinusInfinity())
                 .flatMap(it -> it.dependent().primitives().stream())
-                .anyMatch(it -> situation.of(it).active().contains(node));
+                .anyMatch(it -> situation.isActiveOn(it, node));
     }
 
     /// Whether a colocated resource would follow this one away from `node` at a cost: it can't migrate, or its colocation is
@@ -58,7 +58,7 @@ final class Rebalancing {
                 .flatMap(rule ->
                         rule.dependent().primitives().stream()
                                 .filter(it -> !it.isMigratable() || !rule.score().isInfinity()))
-                .anyMatch(it -> situation.of(it).active().contains(node));
+                .anyMatch(it -> situation.isActiveOn(it, node));
     }
 
     /// Whether the new balance lasts: the loads of the two nodes must differ by more than the resource's own load. Otherwise the

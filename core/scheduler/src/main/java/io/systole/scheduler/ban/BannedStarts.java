@@ -38,7 +38,7 @@ public record BannedStarts(Situation situation) {
     }
 
     private Stream<Primitive> vmsWithStartBans() {
-        return situation.inventory().primitives().stream()
+        return situation.primitives().stream()
                 .filter(it -> !situation.of(it).unfit().startBans().isEmpty());
     }
 
@@ -51,8 +51,7 @@ public record BannedStarts(Situation situation) {
         boolean boots =
                 actions.stream().anyMatch(it -> it.is(Task.START))
                         && (homes.isEmpty() || actions.stream().anyMatch(it -> it.is(Task.STOP)))
-                        && !(review.analysis().plan().moves().get(vm.index())
-                                instanceof MoveKind.Live);
+                        && !(review.analysis().plan().moveOf(vm) instanceof MoveKind.Live);
         return review
                 .assignment()
                 .node(vm)
@@ -67,7 +66,7 @@ public record BannedStarts(Situation situation) {
         StartBans bans = situation.of(vm).unfit().startBans();
         if (!bans.disks().isEmpty()) {
             var reason = new BanReason.DiskOutdated(bans.disks().getFirst());
-            return situation.inventory().nodes().stream()
+            return situation.nodes().stream()
                     .filter(which)
                     .map(node -> new Holds.Ban(vm, node, reason));
         }

@@ -11,8 +11,8 @@ record ClaimedTarget(PlanReview review) implements TargetRule {
     @Override
     public Optional<BanReason> rejectionOf(Primitive resource, Node target) {
         var situation = review.situation();
-        if (!situation.inventory().options().countsCapacity()
-                || situation.of(resource).active().contains(target)
+        if (!situation.countsCapacity()
+                || situation.isActiveOn(resource, target)
                 || situation.of(resource).migrations().decidesNode()) return Optional.empty();
         return review.analysis().ledger().isExceededWhileProbing(target, resource)
                 ? Optional.of(new BanReason.NoRoom())

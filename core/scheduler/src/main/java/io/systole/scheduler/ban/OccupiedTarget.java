@@ -23,7 +23,7 @@ final class OccupiedTarget implements TargetRule {
     OccupiedTarget(PlanReview review) {
         this.situation = review.situation();
         this.conflicts =
-                situation.inventory().nodes().stream().anyMatch(this::isEvacuated)
+                situation.nodes().stream().anyMatch(this::isEvacuated)
                         ? new ArrivalConflicts(review.analysis()).find()
                         : List.of();
     }

@@ -44,8 +44,8 @@ public record PlacementBans(Situation situation, Assignment assignment, RunningR
             if (end.includes(hold.resource())) continue;
             end.forEachPrimitive(other -> {
                 boolean movesThere =
-                        assignment.node(other).filter(hold.node()::equals).isPresent()
-                                && !situation.of(other).active().contains(hold.node());
+                        assignment.isOn(other, hold.node()::equals)
+                                && !situation.isActiveOn(other, hold.node());
                 if (movesThere)
                     bans.add(
                             new Holds.Ban(
@@ -62,13 +62,13 @@ public record PlacementBans(Situation situation, Assignment assignment, RunningR
                 && colocation.dependent() == hold.resource()
                 && colocation.primary() instanceof Primitive primary
                 && !situation.of(primary).isActive()
-                && assignment.node(primary).filter(node -> node != hold.node()).isPresent()
+                && assignment.isOn(primary, node -> node != hold.node())
                 && assignment.of(hold.node()).isUsable()
                 && !assignment.scores(primary).of(hold.node()).isNegative();
     }
 
     private List<Holds.Ban> banFromAllBut(Node only, Primitive resource, FixedPlacement hold) {
-        return situation.inventory().nodes().stream()
+        return situation.nodes().stream()
                 .filter(node -> node != only)
                 .map(node ->
                         new Holds.Ban(

@@ -25,8 +25,7 @@ public record UnfitTargets(PlanReview review) {
     public static PlanRestrictions extend(PlanReview review, PlanRestrictions found) {
         var targets = new UnfitTargets(review);
         var bans = new ArrayList<Holds.Ban>();
-        for (Primitive vm : review.situation().inventory().primitives())
-            bans.addAll(targets.bans(vm));
+        for (Primitive vm : review.situation().primitives()) bans.addAll(targets.bans(vm));
         var holds =
                 review.analysis().interruptions().stream()
                         .flatMap(it -> targets.hold(it).or(() -> targets.holdCutOff(it)).stream());
@@ -41,8 +40,7 @@ public record UnfitTargets(PlanReview review) {
         boolean applies =
                 unfit.areExcluded()
                         && activity.requiredNode().isEmpty()
-                        && review.analysis().plan().moves().get(vm.index())
-                                instanceof MoveKind.Live move
+                        && review.analysis().plan().moveOf(vm) instanceof MoveKind.Live move
                         && unfit.include(move.to())
                         && !(unfit.isOnlySuspected(move.to()) && isRecovered(vm));
         if (!applies) return List.of();
@@ -95,7 +93,7 @@ public record UnfitTargets(PlanReview review) {
                 .filter(it ->
                         activity.active().contains(it)
                                 && review.assignment().of(it).isUsable()
-                                && !review.assignment().node(vm).equals(Optional.of(it)))
+                                && !review.assignment().isOn(vm, it))
                 .filter(_ ->
                         !cause.isForced()
                                 && !cause.isRequested()

@@ -32,16 +32,16 @@ public record UnrecoveredInstance(PlanReview review) implements TargetRule {
     /// Keeps the running VMs from the other nodes on which such an instance has failed and is never recovered.
     public static List<Holds.Ban> standingBans(Situation situation, Needs needs) {
         var bans = new ArrayList<Holds.Ban>();
-        for (Primitive instance : situation.inventory().primitives()) {
+        for (Primitive instance : situation.primitives()) {
             var activity = situation.of(instance);
             if (instance.isUnique() || !activity.failed() || activity.managed()) continue;
-            for (Primitive vm : situation.inventory().primitives())
+            for (Primitive vm : situation.primitives())
                 if (vm.isMigratable()
                         && situation.isServing(vm)
                         && !situation.of(vm).migrations().decidesNode()
                         && needs.of(vm).stream().anyMatch(it -> it.includes(instance)))
                     for (Node node : activity.active())
-                        if (!situation.of(vm).active().contains(node))
+                        if (!situation.isActiveOn(vm, node))
                             bans.add(
                                     new Holds.Ban(
                                             vm, node, new BanReason.InstanceNotReady(instance)));

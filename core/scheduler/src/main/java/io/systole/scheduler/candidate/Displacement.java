@@ -70,7 +70,7 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
         var nodes = new AvailableNodes(review);
         Set<Primitive> needed = neededBy(resource, review);
         boolean sparesDependant = sparesDependant(resource, review);
-        return review.situation().inventory().nodes().stream()
+        return review.situation().nodes().stream()
                 .filter(node ->
                         nodes.isSuitable(resource, node)
                                 && isUnopposed(resource, node, review)
@@ -115,9 +115,7 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
         if (!room.suffices(need)) return Optional.empty();
         // Among equals, what runs there already keeps its room before what would only come, and
         // the first member of a group before the next.
-        others.sort(
-                BY_IMPORTANCE.thenComparing(
-                        it -> review.situation().of(it).active().contains(node)));
+        others.sort(BY_IMPORTANCE.thenComparing(it -> review.situation().isActiveOn(it, node)));
         for (Primitive other : List.copyOf(others).reversed()) {
             Utilization left = room.minus(Utilization.neededBy(other));
             if (!left.suffices(need) || followsInGroup(other, others)) continue;
@@ -210,7 +208,7 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
     /// Whether a running resource, on any node, would lose its dependency with this instance.
     private static boolean isLastInUse(Primitive instance, PlanReview review) {
         Predicate<Primitive> isPlaced = it -> review.assignment().node(it).isPresent();
-        return review.situation().inventory().nodes().stream()
+        return review.situation().nodes().stream()
                 .flatMap(it -> review.situation().runningOn(it).stream())
                 .filter(it -> it.top() != instance.top() && review.running().isHealthy(it))
                 .flatMap(it -> review.needs().bootDependenciesOf(it).stream())
@@ -260,6 +258,6 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                         isForUnusedRoom(it)
                                 && (it.resource() == resource
                                         || neededBy(it.resource(), review).contains(resource)))
-                .with(moves, /* moreBans= */ List.of());
+                .with(moves);
     }
 }

@@ -75,7 +75,7 @@ public final class PacemakerPlacement {
     /// Whether Pacemaker stops a member of a cloned group beneath a resource that must run with it. It lets the first member
     /// stand for the whole group, but here the resource has to give way, too.
     private boolean losesMemberOn(Node node, Primitive resource) {
-        return situation.of(resource).active().contains(node)
+        return situation.isActiveOn(resource, node)
                 && constraints.primaries(resource).stream()
                         .filter(it -> it.score().isInfinity() && it.primary() instanceof Clone)
                         .flatMap(it -> it.primary().primitives().stream())
@@ -83,7 +83,7 @@ public final class PacemakerPlacement {
                                 nodes.containsKey(it)
                                         && pacemakersNode(it).isEmpty()
                                         && (isUpNow(it) || isUpNow(resource))
-                                        && situation.of(it).active().contains(node));
+                                        && situation.isActiveOn(it, node));
     }
 
     private static List<Node> nodesOf(Primitive resource, Map<String, List<Node>> byName) {
@@ -178,7 +178,7 @@ public final class PacemakerPlacement {
                                 running.without(unplacedWithChangeInDoubt()),
                                 nodes.keySet().stream(),
                                 purpose)
-                        .with(/* more= */ List.of(), bansForUnplaced(purpose));
+                        .withBans(bansForUnplaced(purpose));
         // The sets start from the holds of the first plan, without those that `best` has added.
         // Only the smallest set takes over the holds of `best` on nodes on standby: a drain is no
         // emergency, so those resources may stay.
@@ -186,9 +186,7 @@ public final class PacemakerPlacement {
                 best.assignment().holds().inPlace().stream()
                         .filter(it -> situation.of(it.node()).standby())
                         .toList();
-        return Stream.of(forSpared.with(drainHolds, /* moreBans= */ List.of()), running, all)
-                .distinct()
-                .toList();
+        return Stream.of(forSpared.with(drainHolds), running, all).distinct().toList();
     }
 
     /// Whether the placement stops as many running VMs as the best plan and restarts more, none of them less important than
@@ -267,7 +265,7 @@ public final class PacemakerPlacement {
                         pacemakersNode(it)
                                 .map(node -> new DirectedMove(it, node, purpose))
                                 .stream());
-        return holds.with(moves.toList(), /* moreBans= */ List.of());
+        return holds.with(moves.toList());
     }
 
     /// Returns bans for the resources to which Pacemaker gives no node. A running resource is banned only from its current node,
@@ -277,9 +275,7 @@ public final class PacemakerPlacement {
         for (Primitive resource : nodes.keySet())
             if (pacemakersNode(resource).isEmpty())
                 for (Node node :
-                        isUpNow(resource)
-                                ? situation.of(resource).active()
-                                : situation.inventory().nodes())
+                        isUpNow(resource) ? situation.of(resource).active() : situation.nodes())
                     bans.add(new Holds.Ban(resource, node, new BanReason.Displaced(purpose)));
         return bans;
     }

@@ -34,8 +34,7 @@ public final class RoomCandidates {
     public Holds withRoomForStopped(ImpactAnalysis analysis) {
         var review = planner.review(analysis);
         var nodes = new AvailableNodes(review);
-        return review.holds()
-                .with(new RoomByMigration(review, nodes).forStopped(), /* moreBans= */ List.of());
+        return review.holds().with(new RoomByMigration(review, nodes).forStopped());
     }
 
     /// Returns the present holds. If others take the room of a service or exclude it, so that it stops or its move interrupts a VM,
@@ -63,13 +62,13 @@ public final class RoomCandidates {
             if (it.to().isEmpty() && crowdedOut.contains(it.cause().root()))
                 kept.add(it.resource());
         var placements = new ArrayList<FixedPlacement>();
-        for (Node node : situation.inventory().nodes())
+        for (Node node : situation.nodes())
             for (Primitive it : situation.runningOn(node))
                 if (review.running().canBeHeld(it)
                         && !review.running().settlesMigration(it)
                         && (kept.contains(it) || assignment.isOn(it, node)))
                     placements.add(new DirectedMove(it, node, purpose));
-        return assignment.holds().with(placements, /* moreBans= */ List.of());
+        return assignment.holds().with(placements);
     }
 
     private static boolean interruptsVm(Primitive root, ImpactAnalysis analysis) {
@@ -108,12 +107,12 @@ public final class RoomCandidates {
         var review = planner.review(analysis);
         var nodes = new AvailableNodes(review);
         var bans = new ArrayList<Holds.Ban>();
-        for (Primitive it : analysis.situation().inventory().primitives())
+        for (Primitive it : analysis.situation().primitives())
             if (analysis.assignment().node(it).isEmpty() && awaitsPromotion(it, analysis))
-                for (Node node : analysis.situation().inventory().nodes())
+                for (Node node : analysis.situation().nodes())
                     if (!nodes.hasRoom(it, node))
                         bans.add(new Holds.Ban(it, node, new BanReason.NoRoom()));
-        return review.holds().with(/* more= */ List.of(), bans);
+        return review.holds().withBans(bans);
     }
 
     /// Whether the resource is down, and must run with the promoted instance of a clone that has none.
@@ -138,7 +137,7 @@ public final class RoomCandidates {
                     || situation.of(host).isDrained()) continue;
             Set<String> ids = review.needs().usersOf(hold.resource(), situation.inventory());
             var users =
-                    situation.inventory().primitives().stream()
+                    situation.primitives().stream()
                             .filter(it -> ids.contains(it.baseId()))
                             .toList();
             var running = new ArrayList<>(users.stream().filter(situation::isServing).toList());
@@ -154,11 +153,11 @@ public final class RoomCandidates {
                 var bans = new ArrayList<Holds.Ban>();
                 // A user on another host does not follow the role, so it stops until the next plan.
                 for (Primitive it : running)
-                    for (Node node : situation.inventory().nodes())
-                        if (node == host || !situation.of(it).active().contains(host))
+                    for (Node node : situation.nodes())
+                        if (node == host || !situation.isActiveOn(it, host))
                             bans.add(new Holds.Ban(it, node, reason));
                 running.add(hold.resource());
-                return review.holds().without(running).with(/* more= */ List.of(), bans);
+                return review.holds().without(running).withBans(bans);
             }
         }
         return review.holds();
@@ -182,7 +181,7 @@ public final class RoomCandidates {
         var moves = new ArrayList<DirectedMove>();
         hosts.forEach((resource, node) ->
                 moves.add(new DirectedMove(resource, node, new DirectedMove.Returns())));
-        return review.holds().with(moves, /* moreBans= */ List.of());
+        return review.holds().with(moves);
     }
 
     /// Returns the present holds, changed by the [Displacement]s for these resources.
@@ -199,14 +198,14 @@ public final class RoomCandidates {
         if (awaitsProbes(analysis)) return analysis.assignment().holds();
         var situation = analysis.situation();
         var bans = new ArrayList<Holds.Ban>();
-        for (Primitive it : situation.inventory().primitives())
+        for (Primitive it : situation.primitives())
             if (hasUnusedRoom(it, analysis))
-                for (Node node : situation.inventory().nodes())
+                for (Node node : situation.nodes())
                     bans.add(new Holds.Ban(it, node, new BanReason.CannotStart()));
         return analysis.assignment()
                 .holds()
                 .without(bans.stream().map(Holds.Ban::resource).distinct().toList())
-                .with(/* more= */ List.of(), bans);
+                .withBans(bans);
     }
 
     /// Whether a resource that is down, or is stopped, takes capacity on its assigned node, although the plan has no start for it.

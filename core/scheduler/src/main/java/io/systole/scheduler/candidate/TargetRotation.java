@@ -10,7 +10,6 @@ import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.transfer.AvoidedTarget;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// Makes a VM try its targets in turn, if the VM must leave its node and its migrations keep failing. By its scores alone the VM
 /// would try the same target forever.
@@ -37,7 +36,7 @@ public final class TargetRotation {
         var migrations = situation.of(vm).migrations();
         var chosen =
                 migrations.failedTargets().stream()
-                        .filter(it -> assignment.node(vm).equals(Optional.of(it.target())))
+                        .filter(it -> assignment.isOn(vm, it.target()))
                         .findFirst();
         boolean mustLeave =
                 !assignment.of(source).isUsable()
@@ -53,7 +52,7 @@ public final class TargetRotation {
                         .filter(it -> it != source)
                         .toList();
         boolean hasOther =
-                situation.inventory().nodes().stream()
+                situation.nodes().stream()
                         .anyMatch(it ->
                                 it != source
                                         && !triedLast.contains(it)

@@ -23,7 +23,7 @@ public final class CapacityLedger {
 
     public CapacityLedger(Situation situation, Assignment assignment) {
         this.situation = situation;
-        for (Primitive it : situation.inventory().primitives()) {
+        for (Primitive it : situation.primitives()) {
             for (Node node : situation.of(it).migration().toProbe())
                 probed.computeIfAbsent(node, _ -> new ArrayList<>()).add(it);
             // What the cluster may not stop stays wherever it is active.

@@ -184,7 +184,7 @@ public final class Constraints {
                         .map(Location.NodeScore::score)
                         .toList();
         return scores.isEmpty()
-                ? !situation.inventory().options().symmetric()
+                ? !situation.options().symmetric()
                 : scores.contains(Score.MINUS_INFINITY);
     }
 

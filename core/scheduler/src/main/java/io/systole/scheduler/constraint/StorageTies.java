@@ -118,11 +118,11 @@ public final class StorageTies {
         var found = new ArrayList<Unserved>();
         for (Use it : uses)
             if (it.user.isVm() && it.user.isUnique() && !it.isPresumed() && runsWithout(it))
-                for (Node host : situation.inventory().nodes())
+                for (Node host : situation.nodes())
                     if (!isContradicted(it)
                             && !isColocated(it)
                             && !mayServe(it, host)
-                            && !situation.of(it.user).active().contains(host))
+                            && !situation.isActiveOn(it.user, host))
                         found.add(new Unserved(it.user, host, it.storage));
         return found;
     }
@@ -172,7 +172,7 @@ public final class StorageTies {
         if (!(it.storage.top() instanceof Clone clone)
                 || (clone.isPromotable() && !(it.user.top() instanceof Clone))) return false;
         List<Node> hosts =
-                situation.inventory().nodes().stream()
+                situation.nodes().stream()
                         .filter(host -> host.isClusterNode() && !isBanned.test(it.user, host))
                         .toList();
         return (clone.isPromotable() ? clone.copies().promotedMax() : clone.copies().max())
@@ -211,7 +211,7 @@ public final class StorageTies {
                                         : Ordering.Force.OPTIONAL));
             }
             // A finite colocation excludes the other hosts even if the preferred one is full.
-            if (!isColocated && (binds || !situation.inventory().options().countsCapacity()))
+            if (!isColocated && (binds || !situation.countsCapacity()))
                 colocations.accept(
                         new Colocation(
                                 id,
@@ -261,7 +261,7 @@ public final class StorageTies {
                                         || copy.role() == Role.PROMOTED
                                         || copy.failed()))) return true;
         return host.isClusterNode()
-                && situation.inventory().options().startupProbes()
+                && situation.options().startupProbes()
                 && (it.storage.top() instanceof Clone || !copies.getFirst().isActive())
                 && !situation.of(it.storage.top()).knownOn().contains(host)
                 && copies.stream().noneMatch(copy -> copy.knownOn().contains(host));

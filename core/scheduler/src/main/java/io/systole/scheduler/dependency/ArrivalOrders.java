@@ -14,7 +14,6 @@ import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
-import java.util.Collections;
 import java.util.List;
 
 /// Makes the start or incoming migration of a dependant wait only for the instances that it will use, instead of its whole
@@ -136,7 +135,7 @@ record ArrivalOrders(
     /// use these instances.
     private void awaitLeavingInstances(Event supplier, Primitive user) {
         Node to = assignment.node(user).orElseThrow();
-        if (situation.of(user).active().contains(to)) return;
+        if (situation.isActiveOn(user, to)) return;
         for (Primitive server : serving.now(supplier.resource(), supplier.task(), List.of(to)))
             for (Task arrival : List.of(Task.MIGRATE_TO, Task.START))
                 orders.add(
@@ -156,14 +155,14 @@ record ArrivalOrders(
     private boolean isDispensable(Event supplier, Primitive server, Primitive user, Node to) {
         if (!canKeepRunning(user)) return false;
         boolean ofClone = supplier.resource() instanceof Clone;
-        if (ofClone && !situation.of(user).active().contains(to)) return false;
+        if (ofClone && !situation.isActiveOn(user, to)) return false;
         boolean isVmWithoutServer = user.isMigratable() && !serving.isUp(server, supplier.task());
         if (isVmWithoutServer) return true;
         if (!situation.of(server).managed()
                 && serving.isUp(server, supplier.task())
                 && canKeepRunning(server)) return true;
         return ofClone
-                && (!situation.of(server).active().contains(to)
+                && (!situation.isActiveOn(server, to)
                         || situation.of(server).blocked()
                         || !situation.of(server).managed())
                 && serving.staysUp(supplier.resource(), supplier.task());
@@ -182,11 +181,10 @@ record ArrivalOrders(
     private boolean arrivesFromElsewhere(Event supplier, Primitive server, Primitive user) {
         return supplier.resource() instanceof Clone
                 && isUpElsewhere(server, user)
-                && !situation.of(user).active().contains(assignment.node(server).orElseThrow());
+                && !situation.isActiveOn(user, assignment.node(server).orElseThrow());
     }
 
     private boolean isUpElsewhere(Primitive server, Primitive user) {
-        return situation.of(server).isActive()
-                && Collections.disjoint(situation.of(server).active(), situation.of(user).active());
+        return situation.of(server).isActive() && !situation.shareNode(server, user);
     }
 }

@@ -22,7 +22,7 @@ public final class ConstraintOrders {
     /// Adds the orders. Under `pacemaker` a dependant depends on the whole `first` resource of a constraint. Under `continuity`
     /// it depends only on the instances that it uses.
     public static void add(Planning planning) {
-        if (planning.situation().inventory().policy().has(Behavior.DEPEND_ON_USED_INSTANCES))
+        if (planning.situation().follows(Behavior.DEPEND_ON_USED_INSTANCES))
             DependencyOrders.add(planning);
         else addWhole(planning.draft(), planning.constraints().orderings());
     }

@@ -142,7 +142,7 @@ record DepartureOrders(
     }
 
     private boolean staysOnItsNode(Primitive user) {
-        return situation.of(user).active().contains(assignment.node(user).orElseThrow());
+        return situation.isActiveOn(user, assignment.node(user).orElseThrow());
     }
 
     /// Orders the dependant's departure before the stops of failed instances. An instance whose probe has failed may really be

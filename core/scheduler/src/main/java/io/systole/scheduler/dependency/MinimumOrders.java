@@ -136,10 +136,8 @@ final class MinimumOrders {
     private boolean restartsAnyway(Primitive user) {
         if (!situation.isServing(user) || rollingRestart.isRedefined(user)) return true;
         var activity = situation.of(user);
-        return assignment
-                .node(user)
-                .filter(it -> !activity.active().contains(it) && !activity.canMigrateTo(it))
-                .isPresent();
+        return assignment.isOn(
+                user, it -> !activity.active().contains(it) && !activity.canMigrateTo(it));
     }
 
     /// Returns the event to wait for. For a group with a member that has no node, that is this member's event, because the group
@@ -156,7 +154,7 @@ final class MinimumOrders {
     private void awaitInstanceOnTarget(Ordering.AtLeast ordering, Event dependant) {
         Primitive user = (Primitive) dependant.resource();
         var to = assignment.node(user);
-        if (to.isEmpty() || situation.of(user).active().contains(to.get())) return;
+        if (to.isEmpty() || situation.isActiveOn(user, to.get())) return;
         for (Event first : ordering.firsts()) {
             if (!(first.resource().parent().orElse(null) instanceof Clone)) continue;
             for (Primitive server : first.resource().primitives()) {
@@ -166,7 +164,7 @@ final class MinimumOrders {
                 // closes a cycle, which `YIELDS` allows.
                 if (!serving.isUp(server, first.task()))
                     orders.add(start, dependant, OrderFlag.PLAIN);
-                else if (!situation.of(server).active().contains(to.get()))
+                else if (!situation.isActiveOn(server, to.get()))
                     orders.add(start, dependant, OrderFlag.PLAIN, OrderFlag.YIELDS);
             }
         }

@@ -76,7 +76,7 @@ record UsedReplicas(Situation situation, Assignment assignment) {
     }
 
     private boolean isOn(Bundle.Replica replica, Node node) {
-        return situation.of(replica.container()).active().contains(node);
+        return situation.isActiveOn(replica.container(), node);
     }
 
     /// Whether all parts of the replica stay up on their node, and its instance stays promoted if the task requires that.

@@ -67,7 +67,7 @@ final class DriftSearch {
                             check.connection(), check.node(), check.lastFailure()));
         }
         var states = statesByName();
-        for (Node node : situation.inventory().nodes()) {
+        for (Node node : situation.nodes()) {
             var condition = situation.of(node);
             var state = states.get(lowerCase(node.name().value()));
             // Pacemaker compares only on nodes that can run resources, or are in maintenance.
@@ -85,7 +85,7 @@ final class DriftSearch {
     /// there, but a migration would then use changed parameters that no change monitor has tested.
     private void searchBeforeLeaving(Node node, ResourceHistory history) {
         for (Primitive resource : situation.knownAs(history.id()))
-            if (keptChanges.mayKeep(resource) && situation.of(resource).active().contains(node))
+            if (keptChanges.mayKeep(resource) && situation.isActiveOn(resource, node))
                 searchEntries(resource, history);
     }
 
@@ -112,7 +112,7 @@ final class DriftSearch {
                 if (!isAnonymousInstance) cleanUp(resource, node);
                 continue;
             }
-            boolean active = situation.of(resource).active().contains(node);
+            boolean active = situation.isActiveOn(resource, node);
             if (!agent.equals(resource.agent())) addAgentChange(resource, node, active);
             if (active) searchEntries(resource, history);
         }
@@ -150,7 +150,7 @@ final class DriftSearch {
     private List<Difference> differences(
             Primitive resource, OperationHistory history, HistoryEntry entry) {
         Node node = history.node();
-        boolean recurring = entry.interval().isRecurring();
+        boolean recurring = entry.isRecurring();
         if (recurring && isInMaintenance(resource, node))
             return List.of(ReloadOrRestart.cancel(resource, node, entry, "maintenance mode"));
         if (recurring ? isLastingFailure(resource, entry) : !setsParameters(entry))
@@ -163,7 +163,7 @@ final class DriftSearch {
     private boolean isLastingFailure(Primitive resource, HistoryEntry entry) {
         return entry.isLastFailure()
                 && !situation.of(resource).managed()
-                && situation.inventory().policy().has(Behavior.RETRY_FAILED_MONITOR);
+                && situation.follows(Behavior.RETRY_FAILED_MONITOR);
     }
 
     private boolean isInMaintenance(Primitive resource, Node node) {

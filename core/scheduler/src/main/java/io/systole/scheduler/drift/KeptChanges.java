@@ -53,7 +53,7 @@ public final class KeptChanges {
         for (int at = 0; at < entries.size(); at++) {
             HistoryEntry entry = entries.get(at);
             if (at >= answerIndex) found.addAll(compare.apply(entry));
-            else if (entry.interval().isRecurring())
+            else if (entry.isRecurring())
                 found.addAll(withMonitorRestart(resource, node, entry, compare.apply(entry)));
         }
         // A change that no monitor has tested yet would cause a restart, so the first change
@@ -168,7 +168,7 @@ public final class KeptChanges {
     /// Whether the resource may keep running after a parameter change, with a change monitor instead of a restart.
     boolean mayKeep(Primitive resource) {
         var activity = situation.of(resource);
-        return situation.inventory().policy().has(Behavior.KEEP_AFTER_CHANGE)
+        return situation.follows(Behavior.KEEP_AFTER_CHANGE)
                 && ChangeMonitor.isWantedFor(resource)
                 && activity.active().stream()
                         .allMatch(node -> isMonitorHarmless(situation, resource, node))

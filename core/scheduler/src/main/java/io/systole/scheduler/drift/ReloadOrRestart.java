@@ -76,7 +76,7 @@ final class ReloadOrRestart {
     private Difference.ClearFailures clear(Primitive resource, Node node, String reason) {
         boolean afterFencing =
                 resource.options().reconnectInterval().isPresent()
-                        && situation.inventory().options().fencingEnabled();
+                        && situation.options().fencingEnabled();
         var remote = afterFencing ? resource.remoteNode() : Optional.<Node>empty();
         return new Difference.ClearFailures(resource, node, reason, remote);
     }
@@ -89,9 +89,9 @@ final class ReloadOrRestart {
             boolean rescheduled,
             Optional<String> address,
             List<Difference> found) {
-        boolean recurring = entry.interval().isRecurring();
+        boolean recurring = entry.isRecurring();
         if (recurring && !isStillConfigured(resource, entry)) {
-            if (situation.inventory().options().cancelRemoved())
+            if (situation.options().cancelRemoved())
                 found.add(cancel(resource, node, entry, "removed"));
             return true;
         }
@@ -130,7 +130,7 @@ final class ReloadOrRestart {
     /// Requests that the operation is run again. A recurring operation is repeated itself, and any other by a new start.
     private static void restart(
             Primitive resource, Node node, HistoryEntry entry, List<Difference> found) {
-        TaskName task = entry.interval().isRecurring() ? entry.task() : Task.START;
+        TaskName task = entry.isRecurring() ? entry.task() : Task.START;
         found.add(new Difference.RestartNeeded(resource, task, entry.interval()));
         unfence(resource, node, "Device parameters changed", found);
     }

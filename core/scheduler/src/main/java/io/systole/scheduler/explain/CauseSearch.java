@@ -486,7 +486,7 @@ final class CauseSearch {
                 .isEmpty()) return List.of();
         String name = primitive.plainName();
         var found = new ArrayList<Cause>();
-        if (decided.plan.moves().get(primitive.index()) instanceof MoveKind.Cold cold) {
+        if (decided.plan.moveOf(primitive) instanceof MoveKind.Cold cold) {
             boolean isUnset = cold.because() == MoveKind.Hindrance.NOT_CONFIGURED;
             String detail =
                     isUnset && primitive.agent().neverMigrates()

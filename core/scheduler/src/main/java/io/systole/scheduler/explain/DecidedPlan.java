@@ -117,7 +117,7 @@ final class DecidedPlan {
 
     /// Whether the resource is assigned to this node. Unlike [#place], this includes an instance that may not run there.
     boolean isPlaced(Primitive primitive, Node node) {
-        return assignment.node(primitive).filter(node::equals).isPresent();
+        return assignment.isOn(primitive, node);
     }
 
     /// Returns why the resource stays, if the scores alone would move it.

@@ -28,8 +28,8 @@ final class DisplayOrder {
     /// is online.
     private static boolean isProbed(Clone clone, Situation situation, Assignment assignment) {
         if (clone.parent().filter(Bundle.class::isInstance).isPresent()) return false;
-        if (!situation.inventory().options().startupProbes()) return false;
-        for (Node node : situation.inventory().nodes()) {
+        if (!situation.options().startupProbes()) return false;
+        for (Node node : situation.nodes()) {
             var condition = assignment.of(node);
             if (condition.online() && !condition.unclean()) return true;
         }

@@ -91,8 +91,7 @@ record NodeChoiceExplainer(DecidedPlan decided) {
             if (decided.isPlaced(instance, node)) return answer(instances.name(), instance, node);
         boolean isThereNow =
                 instances.all().stream()
-                        .anyMatch(
-                                instance -> decided.situation.of(instance).active().contains(node));
+                        .anyMatch(instance -> decided.situation.isActiveOn(instance, node));
         var places =
                 instances.all().stream()
                         .flatMap(instance -> decided.place(instance).stream())

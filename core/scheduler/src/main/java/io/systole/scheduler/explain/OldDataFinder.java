@@ -40,7 +40,7 @@ final class OldDataFinder {
                                 ? resource.baseId().equals(copies.resource())
                                 : action.is(Task.START)
                                         && copies.vms().contains(resource.id())
-                                        && !situation.of(resource).active().contains(node);
+                                        && !situation.isActiveOn(resource, node);
                 Replication.Copy copy = copies.on(node.name());
                 if (usesIt && (copy.isOld() || (isSourceLost && !copy.isFitForMigration())))
                     found.add(

@@ -126,7 +126,7 @@ final class OwnCauses {
                 .flatMap(it -> it.resource(primitive.id()))
                 .flatMap(it ->
                         it.entries().stream().max(Comparator.comparingLong(HistoryEntry::callId)))
-                .filter(last -> last.exitCode() == ExitCode.OK && !last.task().equals(Task.STOP))
+                .filter(last -> last.exitCode() == ExitCode.OK && !last.is(Task.STOP))
                 .isPresent();
     }
 
@@ -274,7 +274,7 @@ final class OwnCauses {
                                 history.entries().stream()
                                         .max(Comparator.comparingLong(HistoryEntry::callId))
                                         .stream())
-                        .filter(it -> it.task().equals(Task.MIGRATE_TO) || !it.succeeded())
+                        .filter(it -> it.is(Task.MIGRATE_TO) || !it.succeeded())
                         .flatMap(it -> it.route().stream())
                         .anyMatch(it -> nodes.contains(it.source()) && nodes.contains(it.target()));
     }

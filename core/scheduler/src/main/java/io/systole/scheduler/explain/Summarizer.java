@@ -92,7 +92,7 @@ final class Summarizer {
     /// Returns the current node, ignoring a half-done migration that the plan doesn't resume.
     private Optional<Node> currentNode(Primitive resource) {
         if (!situation.of(resource).isActive()) return Optional.empty();
-        boolean resumed = plan.moves().get(resource.index()) instanceof MoveKind.Live;
+        boolean resumed = plan.moveOf(resource) instanceof MoveKind.Live;
         return resumed
                 ? situation.currentNode(resource)
                 : situation.currentNodeIgnoringMigration(resource);
@@ -191,9 +191,7 @@ final class Summarizer {
         /// Returns the action that ends a migration. That is the start, which other actions wait for; if the policy migrates in
         /// parallel, it is the arrival (`migrate_from`).
         private Optional<PlannedAction> endOfMove(Optional<PlannedAction> arrive) {
-            return situation.inventory().policy().has(Behavior.MIGRATE_IN_PARALLEL)
-                    ? arrive
-                    : start;
+            return situation.follows(Behavior.MIGRATE_IN_PARALLEL) ? arrive : start;
         }
 
         private void summarizeNewRole() {

@@ -39,7 +39,7 @@ public final class FencingPlanner {
         this.fencingRequests = planning.fencingRequests();
         this.situation = planning.situation();
         this.assignment = planning.assignment();
-        this.options = situation.inventory().options();
+        this.options = situation.options();
         this.consequences = new FencingConsequences(planning);
     }
 
@@ -54,7 +54,7 @@ public final class FencingPlanner {
         Optional<Action> dcDown = Optional.empty();
         var fencings = new ArrayList<Action>();
         var shutdowns = new ArrayList<Action>();
-        for (Node node : situation.inventory().nodes()) {
+        for (Node node : situation.nodes()) {
             NodeCondition condition = assignment.of(node);
             boolean isDc = situation.dc().filter(node::equals).isPresent();
             if (node.isGuest()) {
@@ -101,7 +101,7 @@ public final class FencingPlanner {
     /// Whether the node has a VM for which no stop is planned, so that a shutdown would not wait for the VM. That happens
     /// if the plan finishes a migration to the node, or leaves a VM alone that is stray or in doubt, and may run there.
     private boolean hasVmWithoutStop(Node node) {
-        if (!situation.inventory().policy().has(Behavior.WAIT_BEFORE_SHUTDOWN)) return false;
+        if (!situation.follows(Behavior.WAIT_BEFORE_SHUTDOWN)) return false;
         return situation.inventory().all().stream()
                 .map(it -> situation.of(it).migrations())
                 .anyMatch(
@@ -176,7 +176,7 @@ public final class FencingPlanner {
     /// Returns the stops that fence a guest node. Pacemaker waits for only one stop. But a VM with stops on two hosts may run on
     /// either, so the resources inside may start elsewhere only after both stops.
     private List<Action> stopsOf(Primitive vm) {
-        return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
+        return situation.follows(Behavior.KEEP_GUEST_NODES)
                 ? draft.all(vm, Task.STOP)
                 : draft.newest(vm, Task.STOP).stream().toList();
     }

@@ -34,7 +34,7 @@ public record FormerHostProbes(Situation situation) {
         int id = graph.stepsById().keySet().stream().max(Integer::compare).orElseThrow();
         for (Step start : starts) {
             Primitive vm = vm(start).orElseThrow();
-            var hosts = situation.inventory().nodes().stream().filter(it -> mayDeny(it, vm, start));
+            var hosts = situation.nodes().stream().filter(it -> mayDeny(it, vm, start));
             for (Node host : hosts.toList()) {
                 List<Step> own =
                         graph.steps().stream()
@@ -91,7 +91,7 @@ public record FormerHostProbes(Situation situation) {
         return own.stream().anyMatch(it -> it.operation().equals(Task.STOP) && isOn(it, host))
                 || histories.stream()
                         .flatMap(it -> it.entries().stream())
-                        .filter(it -> it.task().equals(Task.STOP) || it.isLastFailure())
+                        .filter(it -> it.is(Task.STOP) || it.isLastFailure())
                         .anyMatch(it -> it.end() > since);
     }
 

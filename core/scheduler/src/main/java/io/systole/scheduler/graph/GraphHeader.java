@@ -10,7 +10,7 @@ final class GraphHeader {
     private GraphHeader() {}
 
     static SequencedMap<String, String> of(Situation situation) {
-        ClusterOptions options = situation.inventory().options();
+        ClusterOptions options = situation.options();
         var header = new LinkedHashMap<String, String>();
         header.put("cluster-delay", options.raw("cluster-delay").orElse("60s"));
         header.put(

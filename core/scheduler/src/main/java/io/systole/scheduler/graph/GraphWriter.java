@@ -36,7 +36,7 @@ public final class GraphWriter {
         this.steps = new StepWriter(situation, assignment);
         // A step with the highest priority would begin even after one of its inputs has failed.
         this.priorityLimit =
-                situation.inventory().policy().has(Behavior.MIGRATE_BY_PRIORITY)
+                situation.follows(Behavior.MIGRATE_BY_PRIORITY)
                         ? TransitionRun.HIGHEST_PRIORITY - 1
                         : Integer.MAX_VALUE;
     }

@@ -15,9 +15,9 @@ final class ParallelMigrations {
     private ParallelMigrations() {}
 
     static Optional<String> perNode(Situation situation) {
-        var set = situation.inventory().options().raw("migration-limit");
+        var set = situation.options().raw("migration-limit");
         var limit =
-                situation.inventory().policy().has(Behavior.MIGRATE_IN_PARALLEL)
+                situation.follows(Behavior.MIGRATE_IN_PARALLEL)
                         ? Optional.of(set.orElse(DEFAULT_LIMIT))
                         : set;
         return limit.filter(text -> LenientParser.integer(text).orElse(-1) > 0);

@@ -61,7 +61,7 @@ final class StepWriter {
     /// Returns the new maintenance mode of each remote or guest node whose recorded mode differs, by node id.
     private SequencedMap<String, Boolean> maintenanceChanges() {
         var changes = new LinkedHashMap<String, Boolean>();
-        for (Node node : situation.inventory().nodes()) {
+        for (Node node : situation.nodes()) {
             var condition = assignment.of(node);
             if (node.isPacemakerRemote()
                     && condition.maintenance() != condition.contact().recordedMaintenance()) {
@@ -157,9 +157,7 @@ final class StepWriter {
             return ids;
         }
         boolean disconnects =
-                action.is(Task.STOP)
-                        && !followsArrival
-                        && action.primitive().filter(Primitive::isConnection).isPresent();
+                action.is(Task.STOP) && !followsArrival && action.isOf(Primitive::isConnection);
         return disconnects ? List.of(action.resource().map(Resource::id).orElseThrow()) : List.of();
     }
 }

@@ -56,7 +56,7 @@ record ColocatedHolds(RunningResources running) {
         // Probes may find the VM on any node, so a partner on another one stays until then, too.
         List<Node> nodes =
                 state instanceof MigrationState.Uncertain && !state.toProbe().isEmpty()
-                        ? running.situation().inventory().nodes()
+                        ? running.situation().nodes()
                         : List.of(state.node().orElseThrow());
         var holds = new ArrayList<Hold>();
         for (Node node : nodes) {

@@ -121,7 +121,7 @@ final class EvacuationBeforeRecovery {
                 && activity.migratable()
                 && activity.active().size() == 1
                 && activity.requiredNode().isEmpty()
-                && assignment.node(vm).equals(Optional.of(activity.active().getFirst()))
+                && assignment.isOn(vm, activity.active().getFirst())
                 && assignment.holds().of(vm).isEmpty()
                 && canMoveAlone(vm);
     }
@@ -158,7 +158,7 @@ final class EvacuationBeforeRecovery {
     private Set<Clone> clonesUsed(Primitive vm, Node home) {
         var used = new LinkedHashSet<Clone>();
         for (Primitive first : constraintIndex.dependencies(vm))
-            if (first.top() instanceof Clone clone && situation.of(first).active().contains(home))
+            if (first.top() instanceof Clone clone && situation.isActiveOn(first, home))
                 used.add(clone);
         return used;
     }

@@ -66,7 +66,7 @@ public final class HoldPlanner {
 
     /// Returns the holds with more, and with those for what must stay together with them.
     public Holds withCompanions(Holds holds, List<Hold> more) {
-        return holds.with(new ColocatedHolds(running).addTo(more), /* moreBans= */ List.of());
+        return holds.with(new ColocatedHolds(running).addTo(more));
     }
 
     /// Returns the present holds, plus those that prevent this plan's interruptions without consent.

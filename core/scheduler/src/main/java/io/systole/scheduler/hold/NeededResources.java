@@ -93,7 +93,7 @@ final class NeededResources {
         // There is nothing to hold if the plan interrupts and demotes nothing.
         if (Stream.concat(actions.keySet().stream(), withImpossibleStop.stream())
                 .noneMatch(it -> goesDown(it, /* fromPromoted= */ true))) return List.of();
-        for (Primitive primitive : situation.inventory().primitives()) toExamine.add(primitive);
+        for (Primitive primitive : situation.primitives()) toExamine.add(primitive);
         while (!toExamine.isEmpty()) {
             Primitive dependant = toExamine.poll();
             Set<Node> nodes = remainsOn(dependant);
@@ -122,7 +122,7 @@ final class NeededResources {
         for (Need need : needs.of(dependant))
             if (need.resource() instanceof Clone && !need.whenPromoted())
                 for (Primitive endangered : partsGoingDown(source, need))
-                    if (!situation.of(endangered).active().contains(source))
+                    if (!situation.isActiveOn(endangered, source))
                         hold(
                                 endangered,
                                 dependant,
@@ -154,8 +154,7 @@ final class NeededResources {
                     // A colocation does not forbid a restart in place.
                     case COLOCATION ->
                             up.filter(it ->
-                                    situation.of(it).active().contains(node)
-                                            && !comesBack(it, node, need));
+                                    situation.isActiveOn(it, node) && !comesBack(it, node, need));
                     case ORDERING ->
                             switch (need.resource()) {
                                 case Clone _ ->
@@ -252,7 +251,7 @@ final class NeededResources {
     /// Whether the plan starts or promotes the resource again on the same node.
     private boolean comesBack(Primitive resource, Node node, Need need) {
         return isPlanned(resource, need.promoted() ? Task.PROMOTE : Task.START)
-                && review.assignment().node(resource).filter(node::equals).isPresent();
+                && review.assignment().isOn(resource, node);
     }
 
     private boolean isPlanned(Primitive resource, Task task) {
@@ -267,8 +266,7 @@ final class NeededResources {
         return needs.of(resource).stream()
                 .filter(need -> need.kind() == Need.Kind.ORDERING)
                 .flatMap(need -> partsGoingDown(node, need).stream())
-                .anyMatch(it ->
-                        situation.of(it).active().contains(node) && mustStopForRecovery(it, seen));
+                .anyMatch(it -> situation.isActiveOn(it, node) && mustStopForRecovery(it, seen));
     }
 
     /// Holds a needed resource, unless it is unhealthy, lacks its quorum or ticket (`mustStop`), or has to stop for a

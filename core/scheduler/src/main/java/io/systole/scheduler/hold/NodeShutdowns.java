@@ -37,7 +37,7 @@ record NodeShutdowns(Situation situation) {
         var stuck = new ArrayList<Primitive>();
         // Computed only when it is needed, because usually no node shuts down.
         Set<PlannedAction> possible = null;
-        for (Node node : situation.inventory().nodes()) {
+        for (Node node : situation.nodes()) {
             boolean isShuttingDown =
                     node.isClusterNode()
                             && situation.of(node).shuttingDown()
@@ -64,7 +64,7 @@ record NodeShutdowns(Situation situation) {
                                 situation.of(it.node()).shuttingDown()
                                         || isOutlived(it.resource(), holds, stuck));
         return Stream.of(everywhere, onLeavingNodes.toList())
-                .map(bans -> holds.without(released).with(/* more= */ List.of(), bans))
+                .map(bans -> holds.without(released).withBans(bans))
                 .toList();
     }
 
@@ -167,7 +167,7 @@ record NodeShutdowns(Situation situation) {
     private List<Holds.Ban> bansOnAllNodes(List<Primitive> resources) {
         var bans = new ArrayList<Holds.Ban>();
         for (Primitive resource : resources)
-            for (Node node : situation.inventory().nodes())
+            for (Node node : situation.nodes())
                 bans.add(new Holds.Ban(resource, node, new BanReason.Shutdown()));
         return bans;
     }

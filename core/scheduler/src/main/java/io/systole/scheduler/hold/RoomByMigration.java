@@ -39,7 +39,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
     /// Returns the moves that make room for resources that are down only for lack of room. The highest priority comes first.
     public List<FixedPlacement> forStopped() {
         var holds = new ArrayList<FixedPlacement>();
-        if (!review.situation().inventory().options().countsCapacity()) return holds;
+        if (!review.situation().countsCapacity()) return holds;
         for (Resource resource : review.assignment().topLevel())
             if (resource instanceof Primitive it
                     && review.assignment().node(it).isEmpty()
@@ -105,7 +105,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
     private List<FixedPlacement> reserveRoom(Primitive resource) {
         if (!isFreeToMove(resource)) return List.of();
         var residents =
-                review.situation().inventory().nodes().stream()
+                review.situation().nodes().stream()
                         .filter(node -> nodes.lacksOnlyRoom(resource, node))
                         .flatMap(node -> review.situation().runningOn(node).stream())
                         .filter(it -> it.isMigratable() && review.running().canBeHeld(it))
@@ -155,7 +155,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
         return !review.assignment().scores(other).of(home).isInfinity()
                 && review.situation().of(other).migratable()
                 && review.situation().of(other).requiredNode().isEmpty()
-                && review.assignment().node(other).filter(home::equals).isPresent()
+                && review.assignment().isOn(other, home)
                 && !review.situation().of(other).startPending()
                 && !review.analysis().interrupts(other)
                 && isFreeToMove(other);
@@ -167,9 +167,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
         return resource instanceof Clone clone
                 && clone.primitives().stream().allMatch(it -> it.utilization().isEmpty())
                 && clone.copies().max()
-                        >= review.situation().inventory().nodes().stream()
-                                .filter(Node::isClusterNode)
-                                .count();
+                        >= review.situation().nodes().stream().filter(Node::isClusterNode).count();
     }
 
     /// Whether the resource is in no collective, has no fixed placement yet, and has no mandatory colocation except with

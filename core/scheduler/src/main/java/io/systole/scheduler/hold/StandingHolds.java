@@ -24,7 +24,7 @@ import java.util.Optional;
 record StandingHolds(Situation situation, RunningResources running) {
     List<Hold> find() {
         var holds = new ArrayList<Hold>();
-        for (Primitive primitive : situation.inventory().primitives()) {
+        for (Primitive primitive : situation.primitives()) {
             var activity = situation.of(primitive);
             MigrationState migration = activity.migration();
             if (mustCleanUpBeforeLeaving(primitive) && !mayWaitInACircle(primitive)) {

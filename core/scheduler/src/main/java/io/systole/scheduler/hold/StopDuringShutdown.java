@@ -26,7 +26,7 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
                                     .hold(resource, HoldReason.Plain.AWAITS_OTHER_MIGRATION)));
         boolean isAssignedToLeavingNode =
                 review.situation().of(from).shuttingDown()
-                        && review.assignment().node(resource).filter(from::equals).isPresent();
+                        && review.assignment().isOn(resource, from);
         if (!(isAssignedToLeavingNode || mayMigrateAfterBackoff(interruption))
                 || !review.running().canBeHeld(resource)) return Optional.empty();
         return strength(interruption)

@@ -87,7 +87,7 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
             return nodes.lacksOnlyRoom(resource, from)
                     ? Optional.of(HoldReason.Plain.ROOM_TAKEN)
                     : Optional.empty();
-        return review.situation().inventory().nodes().stream()
+        return review.situation().nodes().stream()
                 .filter(node -> nodes.lacksOnlyRoom(resource, node))
                 .map(node -> new HoldReason.LacksRoom(node, missing(resource, node)))
                 .filter(it -> !it.missing().isEmpty())

@@ -86,7 +86,6 @@ record StopWithoutConsent(PlanReview review) implements HoldRule {
         Node home = running.node(resource);
         return running.node(root) != home
                 && bundle.replicas().stream()
-                        .anyMatch(it ->
-                                review.situation().of(it.container()).active().contains(home));
+                        .anyMatch(it -> review.situation().isActiveOn(it.container(), home));
     }
 }

@@ -33,7 +33,7 @@ record StorageHolds(
                 situation,
                 running,
                 needs,
-                situation.inventory().policy().has(Behavior.KEEP_LAST_COPY)
+                situation.follows(Behavior.KEEP_LAST_COPY)
                         ? ReplicationFinder.find(situation, running::constraints)
                         : List.of());
     }
@@ -47,7 +47,7 @@ record StorageHolds(
                             holds.add(running.hold(it, new HoldReason.AwaitsStorage(outage))));
         if (!replications.isEmpty()) {
             var drained =
-                    situation.inventory().nodes().stream()
+                    situation.nodes().stream()
                             .filter(it -> situation.of(it).isDrained())
                             .map(Node::name)
                             .toList();
@@ -63,10 +63,10 @@ record StorageHolds(
         for (StorageOutage outage : situation.storageOutages())
             for (Primitive user :
                     affectedBy(outage).filter(it -> it.isUnique() && isDown(it)).toList())
-                for (Node node : situation.inventory().nodes())
+                for (Node node : situation.nodes())
                     bans.add(new Holds.Ban(user, node, new BanReason.AwaitsStorage(outage)));
         for (Replication it : replications) bans.addAll(fromStaleCopies(it));
-        if (situation.inventory().policy().has(Behavior.TIE_TO_STORAGE)
+        if (situation.follows(Behavior.TIE_TO_STORAGE)
                 && StorageTies.mayExistIn(situation.inventory()))
             for (var it : running.constraints().storage().unserved())
                 if (!running.settlesMigration(it.vm()))
@@ -82,7 +82,7 @@ record StorageHolds(
     /// After a split brain no copy is known to be better, so one that is down may start on any.
     private List<Holds.Ban> fromStaleCopies(Replication replication) {
         var bans = new ArrayList<Holds.Ban>();
-        for (Node node : situation.inventory().nodes()) {
+        for (Node node : situation.nodes()) {
             Replication.Copy copy = replication.on(node.name());
             if (copy.isFitForMigration()) continue;
             for (String id : replication.vms()) {

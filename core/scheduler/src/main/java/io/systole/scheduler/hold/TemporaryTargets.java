@@ -30,7 +30,7 @@ record TemporaryTargets(PlanReview review, AvailableNodes nodes) {
     private Optional<DirectedMove> of(Primitive resource) {
         var plan = review.analysis().plan();
         // A resumed migration has left its source already, so its target can't be changed.
-        if (!(plan.moves().get(resource.index()) instanceof MoveKind.Live move) || move.resumed())
+        if (!(plan.moveOf(resource) instanceof MoveKind.Live move) || move.resumed())
             return Optional.empty();
         if (resource.parent().isPresent() || hasMandatoryColocation(resource))
             return Optional.empty();

@@ -90,8 +90,7 @@ public final class ChangeMonitorPlanner {
     public static void mark(List<Action> chosen, Situation situation, Drift drift) {
         var started = new HashSet<Primitive>();
         for (Action action : chosen)
-            if (action.is(Task.START) && !action.isPseudo())
-                action.primitive().ifPresent(started::add);
+            if (action.performs(Task.START)) action.primitive().ifPresent(started::add);
         for (Action action : chosen) {
             Primitive resource = action.primitive().orElse(null);
             if (resource == null || started.contains(resource)) continue;

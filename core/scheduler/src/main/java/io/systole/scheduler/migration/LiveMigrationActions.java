@@ -98,7 +98,7 @@ public final class LiveMigrationActions {
         MigrationTimeout.setOn(action, situation, resource, move);
         // The step notes how many failures in a row there will be if it fails. The next plan reads
         // that count from the history, for the backoff.
-        if (situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
+        if (situation.follows(Behavior.PROBE_AFTER_FAILED_MIGRATION))
             action.setMeta(
                     MigrationMeta.FAILURES,
                     Integer.toString(situation.of(resource).migrations().failures(move.to()) + 1));

@@ -86,15 +86,15 @@ public final class MigrationDecision {
     /// Pacemaker would stop a half-migrated VM only on its source. If that host then leaves, no history shows the guest on the target.
     private boolean mustStopWithoutQuorum(Primitive resource) {
         return !situation.quorate()
-                && situation.inventory().options().stopsWithoutQuorum()
+                && situation.options().stopsWithoutQuorum()
                 && resource.options().requires() != Requires.NOTHING
-                && situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION);
+                && situation.follows(Behavior.PROBE_AFTER_FAILED_MIGRATION);
     }
 
     /// Whether the resource is already active on the target, and stays so. Pacemaker would plan a migration to the target all the
     /// same.
     private boolean keepsCopyOn(Node to, Primitive resource, ResourceActivity activity) {
-        return situation.inventory().policy().has(Behavior.RESPECT_STRAY_GUESTS)
+        return situation.follows(Behavior.RESPECT_STRAY_GUESTS)
                 && resource.options().multipleActive() == MultipleActive.STOP_UNEXPECTED
                 && activity.active().contains(to)
                 && activity.halfDone().isEmpty();
@@ -103,7 +103,7 @@ public final class MigrationDecision {
     /// Whether a resource that is marked as not migratable counts as given up. `continuity` sets that mark when migrations
     /// keep failing while the source shuts down, so that the resource is stopped instead.
     private boolean isGivenUp(Node from) {
-        return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+        return situation.follows(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && situation.of(from).shuttingDown();
     }
 

@@ -129,7 +129,7 @@ public final class MigrationHistoryCleanup {
         for (HistoryEntry entry : entries) {
             if (!entry.task().isMigration() || entry.isPending()) continue;
             if (!entry.succeeded()) return true;
-            if (entry.task().equals(Task.MIGRATE_TO) && !isFinished(entry, entries)) return true;
+            if (entry.is(Task.MIGRATE_TO) && !isFinished(entry, entries)) return true;
         }
         return false;
     }
@@ -139,7 +139,7 @@ public final class MigrationHistoryCleanup {
     private static boolean isArrivalMissing(
             OperationHistory source, List<OperationHistory> histories) {
         return source.entries().stream()
-                .filter(entry -> entry.task().equals(Task.MIGRATE_TO))
+                .filter(entry -> entry.is(Task.MIGRATE_TO))
                 .flatMap(entry -> entry.attribute("migrate_target").stream())
                 .flatMap(target -> histories.stream().filter(it -> it.node().name().isSame(target)))
                 .map(history -> history.entries().stream().map(HistoryEntry::task))

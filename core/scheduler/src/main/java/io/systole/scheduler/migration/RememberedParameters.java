@@ -67,7 +67,7 @@ final class RememberedParameters {
     /// including the monitor of [#planReminder].
     private boolean awaitsRestart(OperationHistory history) {
         return history.sinceStart().reversed().stream()
-                .filter(it -> !it.interval().isRecurring() && !it.isLastFailure())
+                .filter(it -> !it.isRecurring() && !it.isLastFailure())
                 .limit(1)
                 .anyMatch(it ->
                         isOutdated(it, history.node())
@@ -86,12 +86,12 @@ final class RememberedParameters {
 
     /// Whether the entry is a non-recurring operation whose parameters differ from the configured ones.
     private boolean isOutdated(HistoryEntry entry, Node node) {
-        if (entry.interval().isRecurring()
+        if (entry.isRecurring()
                 || entry.isLastFailure()
-                || entry.task().equals(Task.NOTIFY)
+                || entry.is(Task.NOTIFY)
                 // No host remembers its parameters, and they differ by the option that throttles a
                 // guest.
-                || entry.task().equals(Task.MIGRATE_TO)) return false;
+                || entry.is(Task.MIGRATE_TO)) return false;
         return switch (situation
                 .digests()
                 .compare(
@@ -112,7 +112,7 @@ final class RememberedParameters {
     Optional<Action> planReminder(PlanDraft draft, List<Action> deletions) {
         for (OperationHistory history : histories) {
             Node node = history.node();
-            if (!situation.of(resource).active().contains(node)) continue;
+            if (!situation.isActiveOn(resource, node)) continue;
             var deletion = deletions.stream().filter(it -> it.isOn(node)).findFirst();
             if (deletion.isEmpty()
                     && !hasOnlyPassedCheck(history)
@@ -137,9 +137,8 @@ final class RememberedParameters {
         var entries = history.record().entries();
         return entries.stream().anyMatch(HistoryEntry::isLastFailure)
                 && entries.stream()
-                        .noneMatch(it ->
-                                !it.isLastFailure()
-                                        && (it.isProbe() || it.task().equals(Task.START)));
+                        .noneMatch(
+                                it -> !it.isLastFailure() && (it.isProbe() || it.is(Task.START)));
     }
 
     /// Whether a `migration-check` has replaced the only entry by which a change of the parameters would be noticed. That
@@ -147,7 +146,7 @@ final class RememberedParameters {
     private static boolean hasOnlyPassedCheck(OperationHistory history) {
         var once =
                 history.record().entries().stream()
-                        .filter(it -> !it.interval().isRecurring() && !it.isLastFailure())
+                        .filter(it -> !it.isRecurring() && !it.isLastFailure())
                         .toList();
         return once.size() == 1
                 && ArrivalMonitor.isResult(once.getFirst())

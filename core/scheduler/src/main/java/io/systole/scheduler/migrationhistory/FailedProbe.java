@@ -34,7 +34,7 @@ public final class FailedProbe {
         var entries = status.entries(host, resource);
         boolean hasVanished =
                 latestResult(entries)
-                        .filter(it -> it.interval().isRecurring())
+                        .filter(it -> it.isRecurring())
                         .filter(it -> NodeReport.meaning(it) == ProbeAnswer.ABSENT)
                         .isPresent();
         if (!hasVanished
@@ -50,9 +50,7 @@ public final class FailedProbe {
     /// Whether the latest result is the success of a recurring monitor.
     private static boolean isMonitored(List<HistoryEntry> entries) {
         List<HistoryEntry> sorted = HistoryOrder.withLateFailureLast(HistoryOrder.sorted(entries));
-        return !sorted.isEmpty()
-                && sorted.getLast().interval().isRecurring()
-                && runs(sorted.getLast());
+        return !sorted.isEmpty() && sorted.getLast().isRecurring() && runs(sorted.getLast());
     }
 
     private static boolean wasNeverStartedOrHasLeft(List<HistoryEntry> entries) {
@@ -64,13 +62,13 @@ public final class FailedProbe {
     private static boolean isStopAfterDeparture(List<HistoryEntry> entries) {
         // A failure is recorded twice: as the last operation, and as the last failure.
         return latestResult(entries)
-                .filter(last -> last.task().equals(Task.STOP))
+                .filter(last -> last.is(Task.STOP))
                 .flatMap(stop ->
                         latestResult(
                                 entries.stream()
                                         .filter(it -> it.callId() != stop.callId())
                                         .toList()))
-                .filter(entry -> entry.task().equals(Task.MIGRATE_TO) && entry.succeeded())
+                .filter(entry -> entry.is(Task.MIGRATE_TO) && entry.succeeded())
                 .isPresent();
     }
 
@@ -79,23 +77,21 @@ public final class FailedProbe {
     }
 
     private static boolean isRelevant(HistoryEntry entry) {
-        return entry.isCompleted()
-                && (entry.task().changesState() || entry.task().equals(Task.MONITOR));
+        return entry.isCompleted() && (entry.task().changesState() || entry.is(Task.MONITOR));
     }
 
     /// Whether the entry shows that the resource was started on its node at some time.
     private static boolean impliesStart(HistoryEntry entry) {
         return switch (entry.task()) {
             case Task.START, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM -> true;
-            default -> entry.interval().isRecurring();
+            default -> entry.isRecurring();
         };
     }
 
     /// Whether the entry is a probe or a stop that shows the resource neither running nor absent.
     private static boolean isFailedProbeOrStop(Optional<HistoryEntry> latest) {
-        return latest.filter(entry ->
-                        entry.task().equals(Task.MONITOR) || entry.task().equals(Task.STOP))
-                .filter(entry -> !entry.interval().isRecurring())
+        return latest.filter(entry -> entry.is(Task.MONITOR) || entry.is(Task.STOP))
+                .filter(entry -> !entry.isRecurring())
                 .filter(entry -> !runs(entry) && NodeReport.meaning(entry) != ProbeAnswer.ABSENT)
                 .isPresent();
     }

@@ -19,7 +19,7 @@ public final class HiddenOperation {
     /// @param entries of one resource on one node
     public static boolean isPossible(List<HistoryEntry> entries) {
         for (HistoryEntry entry : entries) {
-            boolean isRunningMonitor = entry.interval().isRecurring() && !entry.isLastFailure();
+            boolean isRunningMonitor = entry.isRecurring() && !entry.isLastFailure();
             if (!entry.isRewritten() || isRunningMonitor) return false;
         }
         return !entries.isEmpty();
@@ -31,8 +31,8 @@ public final class HiddenOperation {
         if (!isPossible(entries)) return false;
         HistoryEntry last = HistoryOrder.sorted(entries).getLast();
         boolean isStopped =
-                (last.isProbe() || last.task().equals(Task.STOP))
+                (last.isProbe() || last.is(Task.STOP))
                         && NodeReport.meaning(last) == ProbeAnswer.ABSENT;
-        return !isStopped && !(last.task().equals(Task.START) && last.hasFailed());
+        return !isStopped && !(last.is(Task.START) && last.hasFailed());
     }
 }

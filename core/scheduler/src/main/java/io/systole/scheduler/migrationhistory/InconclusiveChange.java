@@ -50,7 +50,7 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
         if (!inventory.policy().has(Behavior.KEEP_AFTER_CHANGE)
                 || !resource.agent().isLibvirtOrXen()
                 || !ChangeMonitor.isWantedFor(resource)) return Optional.empty();
-        var oneTimeEntries = entries.stream().filter(it -> !it.interval().isRecurring()).toList();
+        var oneTimeEntries = entries.stream().filter(it -> !it.isRecurring()).toList();
         // *Denied* means that the latest result is a change monitor that has not found the VM.
         if (!ChangeMonitor.isDenied(oneTimeEntries)
                 || oneTimeEntries.getLast().hasTimedOut()
@@ -91,7 +91,7 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
     }
 
     private static boolean isFailedRecurringMonitor(HistoryEntry entry) {
-        return entry.isLastFailure() && entry.interval().isRecurring();
+        return entry.isLastFailure() && entry.isRecurring();
     }
 
     /// Whether the host's next result decides whether the change is kept.
@@ -105,7 +105,7 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
     }
 
     public static boolean isConfirmation(HistoryEntry entry) {
-        return entry.interval().isRecurring() && entry.note() instanceof Note.ChangeCheck;
+        return entry.isRecurring() && entry.note() instanceof Note.ChangeCheck;
     }
 
     /// Returns the entries that show the state of the VM. A confirmation never does, because it tests the new parameters.

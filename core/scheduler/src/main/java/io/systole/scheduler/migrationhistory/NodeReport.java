@@ -51,7 +51,7 @@ final class NodeReport {
     }
 
     private static boolean isStartOrMigration(HistoryEntry entry) {
-        return entry.task().equals(Task.START) || entry.task().isMigration();
+        return entry.is(Task.START) || entry.task().isMigration();
     }
 
     /// Whether the entry is this attempt's `migrate_from`.
@@ -80,7 +80,7 @@ final class NodeReport {
 
     boolean hasStopped() {
         for (HistoryEntry entry : entries)
-            if (entry.task().equals(Task.STOP) && entry.succeeded() && isLater(entry)) return true;
+            if (entry.is(Task.STOP) && entry.succeeded() && isLater(entry)) return true;
         return false;
     }
 
@@ -97,7 +97,7 @@ final class NodeReport {
     boolean wasExpectedSince() {
         return entries.stream()
                 .filter(it ->
-                        it.interval().isRecurring()
+                        it.isRecurring()
                                 || ChangeMonitor.isResult(it)
                                 || ArrivalMonitor.isResult(it)
                                 || (it.isProbe()
@@ -133,8 +133,7 @@ final class NodeReport {
     }
 
     private boolean hasSentAway() {
-        return ownEntry.filter(it -> it.task().equals(Task.MIGRATE_TO) && it.succeeded())
-                .isPresent();
+        return ownEntry.filter(it -> it.is(Task.MIGRATE_TO) && it.succeeded()).isPresent();
     }
 
     /// Whether the node was probed again because another host had lost its history. That probe may have replaced the record
@@ -167,7 +166,7 @@ final class NodeReport {
                 switch (entry.task()) {
                     case Task.STOP -> true;
                     case Task.MONITOR ->
-                            !entry.interval().isRecurring()
+                            !entry.isRecurring()
                                     || meaning(entry) == ProbeAnswer.RUNS
                                     || hasSentAway();
                     default -> false;
@@ -188,8 +187,7 @@ final class NodeReport {
 
     /// Returns what the result of a probe, monitor or stop says about whether the resource runs on its node.
     static ProbeAnswer meaning(HistoryEntry entry) {
-        if (entry.task().equals(Task.STOP))
-            return entry.succeeded() ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;
+        if (entry.is(Task.STOP)) return entry.succeeded() ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;
         // Whatever a change monitor returns, the guest with the former parameters still runs.
         if (ChangeMonitor.isResult(entry)) return ProbeAnswer.RUNS;
         // An arrival monitor runs where the VM has arrived or was found. Any failure other than

@@ -88,14 +88,14 @@ final class ReportedLocation {
         if (isEnd(host)) return true;
         HistoryEntry last = HistoryOrder.newest(entries(host), this::isOneTime).orElse(null);
         if (last == null) return true;
-        if (last.isPending()) return !last.task().equals(Task.STOP) || says(host, INCOMPLETE);
+        if (last.isPending()) return !last.is(Task.STOP) || says(host, INCOMPLETE);
         return last.succeeded()
                 || last.task().isMigration()
                 || (last.isProbe() && state(host).filter(it -> it != ABSENT).isPresent());
     }
 
     private boolean isOneTime(HistoryEntry entry) {
-        return !entry.interval().isRecurring();
+        return !entry.isRecurring();
     }
 
     /// Whether the probes have answered, and no start or migration is running or may be hidden.
@@ -112,7 +112,7 @@ final class ReportedLocation {
     }
 
     private static boolean bringsUp(HistoryEntry entry) {
-        return entry.isPending() && (entry.task().equals(Task.START) || entry.task().isMigration());
+        return entry.isPending() && (entry.is(Task.START) || entry.task().isMigration());
     }
 
     private Optional<MigrationConclusion> whileSending() {
@@ -288,7 +288,7 @@ final class ReportedLocation {
 
     private boolean isPending(Node host, Task task) {
         return entries(host).stream()
-                .anyMatch(it -> it.isPending() && isOneTime(it) && it.task().equals(task));
+                .anyMatch(it -> it.isPending() && isOneTime(it) && it.is(task));
     }
 
     private List<HistoryEntry> entries(Node host) {

@@ -243,7 +243,7 @@ public final class UncertainMigrations {
         String target = attempt.target();
         boolean isStopping =
                 status.entries(source, subject.name()).stream()
-                        .anyMatch(entry -> entry.task().equals(Task.STOP) && entry.isPending());
+                        .anyMatch(entry -> entry.is(Task.STOP) && entry.isPending());
         if (!isStopping
                 || reachabilityOf(source) != NodeReachability.REACHABLE
                 || reachabilityOf(target) != NodeReachability.REACHABLE) return false;

@@ -35,7 +35,7 @@ public final class PostponedBoots {
         var postponed = new HashSet<Primitive>();
         var notStoppable = new ArrayDeque<Primitive>();
         var downs = new HashMap<BootDependency, List<Primitive>>();
-        for (Primitive dependant : situation.inventory().primitives()) {
+        for (Primitive dependant : situation.primitives()) {
             if (!situation.of(dependant).isActive()) continue;
             if (cannotBeStoppedYet(situation.of(dependant))) notStoppable.add(dependant);
             // The second case: a dependency that seems to be down is still being probed. Its boot

@@ -144,7 +144,7 @@ public final class ReplicationFinder {
     private long expectedCopies(Situation situation, Constraints constraints) {
         return Math.min(
                 clone.copies().max(),
-                situation.inventory().nodes().stream()
+                situation.nodes().stream()
                         .filter(it -> !constraints.isBanned(clone, it, Role.UNPROMOTED))
                         .count());
     }

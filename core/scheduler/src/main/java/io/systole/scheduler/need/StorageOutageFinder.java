@@ -38,8 +38,8 @@ public final class StorageOutageFinder {
     }
 
     public static List<StorageOutage> find(Situation situation) {
-        var options = situation.inventory().options();
-        if (!situation.inventory().policy().has(Behavior.AWAIT_STORAGE)
+        var options = situation.options();
+        if (!situation.follows(Behavior.AWAIT_STORAGE)
                 || options.storageWait().isZero()
                 || options.isShutDown()
                 || (!situation.quorate() && options.stopsWithoutQuorum())) return List.of();
@@ -47,8 +47,7 @@ public final class StorageOutageFinder {
         Stream.concat(
                         situation.failedOperations().stream()
                                 .filter(it ->
-                                        it.entry().hasTimedOut()
-                                                && it.entry().task().equals(Task.MONITOR))
+                                        it.entry().hasTimedOut() && it.entry().is(Task.MONITOR))
                                 .map(FailedOperation::resource),
                         situation.unconfirmedFailures().stream()
                                 .filter(UnconfirmedFailure::isRecent)
@@ -65,7 +64,7 @@ public final class StorageOutageFinder {
 
     private boolean isStorage(Primitive instance) {
         return instance.agent().isStorage()
-                || situation.inventory().primitives().stream()
+                || situation.primitives().stream()
                         .filter(Primitive::isVm)
                         .flatMap(vm -> needs.of(vm).stream())
                         .anyMatch(it -> it.kind() == Need.Kind.COLOCATION && it.includes(instance));
@@ -88,8 +87,7 @@ public final class StorageOutageFinder {
                     .map(it -> outage(storage, Stage.ENDED, silent, it));
         }
         if (isConfirmed(silent, answers)) return Optional.empty();
-        Instant until =
-                latest(silent).orElseThrow().plus(situation.inventory().options().storageWait());
+        Instant until = latest(silent).orElseThrow().plus(situation.options().storageWait());
         Stage everywhere = situation.now().isBefore(until) ? Stage.WAITING : Stage.ASKING_LAST;
         return Optional.of(
                 outage(storage, isEverywhere ? everywhere : Stage.ASKING, silent, until));

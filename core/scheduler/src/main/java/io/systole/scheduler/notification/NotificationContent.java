@@ -110,7 +110,7 @@ final class NotificationContent {
         putResourcesAndNodes(pairs, "master", "promoted");
         pairs.put("notify_inactive_resource", resources("inactive"));
         pairs.put("notify_available_uname", names(assignment.allowedNodes(clone)));
-        pairs.put("notify_all_uname", names(situation.inventory().nodes()));
+        pairs.put("notify_all_uname", names(situation.nodes()));
         if (clone.usesHostAttributes()) {
             pairs.put("notify_all_hosts", names(hosts()));
         }
@@ -146,7 +146,7 @@ final class NotificationContent {
     /// Returns all nodes, with each running guest node replaced by its host.
     private List<Node> hosts() {
         var hosts = new ArrayList<Node>();
-        for (Node node : situation.inventory().nodes()) {
+        for (Node node : situation.nodes()) {
             Optional<Node> host =
                     node.isGuest()
                             ? node.launcher()

@@ -23,7 +23,7 @@ final class AttributeObserver {
     }
 
     List<VisibleAttributes> observe() {
-        return situation.inventory().nodes().stream()
+        return situation.nodes().stream()
                 .filter(node -> situation.of(node).online())
                 .map(this::observe)
                 .filter(attributes -> !attributes.lines().isEmpty())

@@ -51,7 +51,7 @@ final class NodeObserver {
 
     /// Returns the worst value of all health attributes; empty if all are green or health is not checked.
     private Optional<Health> health(Node node) {
-        var options = situation.inventory().options().health();
+        var options = situation.options().health();
         if (options.strategy() == ClusterOptions.HealthStrategy.NONE) return Optional.empty();
         var worst = Optional.<Health>empty();
         for (var attribute : node.attributes().entrySet()) {

@@ -141,14 +141,14 @@ public final class Observation {
     public List<PrimitiveState> primitives() {
         var states = new ArrayList<PrimitiveState>();
         List<Node> online =
-                situation.inventory().nodes().stream()
+                situation.nodes().stream()
                         .filter(node -> !node.isPacemakerRemote() && situation.of(node).online())
                         .toList();
         var failures = new HashMap<Primitive, List<PrimitiveState.Failure>>();
         for (var failed : situation.failedOperations())
             failures.computeIfAbsent(failed.resource(), _ -> new ArrayList<>())
                     .add(PrimitiveState.Failure.of(failed));
-        for (Primitive primitive : situation.inventory().primitives())
+        for (Primitive primitive : situation.primitives())
             states.add(
                     PrimitiveState.of(
                             primitive,
@@ -186,7 +186,7 @@ public final class Observation {
 
     /// Returns the stray guests. Those that run twice come first.
     public List<StrayGuest> strays() {
-        return situation.inventory().primitives().stream()
+        return situation.primitives().stream()
                 .flatMap(vm -> UncertainVmFinder.stray(situation, vm).stream())
                 .sorted(Comparator.comparing(StrayGuest::runsTwice).reversed())
                 .toList();
@@ -207,8 +207,8 @@ public final class Observation {
 
     /// Returns the hosts that are avoided because a service has failed with its migration there.
     public List<SuspectedHost> suspectedHosts() {
-        if (!situation.inventory().policy().has(Behavior.AVOID_UNFIT_HOSTS)) return List.of();
-        return situation.inventory().primitives().stream()
+        if (!situation.follows(Behavior.AVOID_UNFIT_HOSTS)) return List.of();
+        return situation.primitives().stream()
                 .flatMap(vm ->
                         SuspectedHost.of(
                                 vm,
@@ -252,7 +252,7 @@ public final class Observation {
 
     /// Whether a failed stop of the primitive gets its node fenced.
     public synchronized boolean fencesAfterFailedStop(String resourceName) {
-        return situation.inventory().primitives().stream()
+        return situation.primitives().stream()
                 .filter(it -> it.baseId().equals(resourceName))
                 .map(it -> situation.inventory().operation(it, Task.STOP))
                 .anyMatch(stop -> stop.onFail(/* managed= */ true) == OnFail.FENCE);
@@ -308,7 +308,7 @@ public final class Observation {
     /// Whether several hosts are online, and an operator has put all of them on standby without `systole shutdown`.
     public boolean isAllOnStandby() {
         var online =
-                situation.inventory().nodes().stream()
+                situation.nodes().stream()
                         .filter(it -> !it.isGuest())
                         .map(situation::of)
                         .filter(NodeCondition::online)
@@ -316,7 +316,7 @@ public final class Observation {
         return online.size() > 1
                 && online.stream()
                         .allMatch(it -> it.standbyKind() == NodeCondition.Standby.REQUESTED)
-                && !situation.inventory().options().isShutDown();
+                && !situation.options().isShutDown();
     }
 
     /// Leaves out the failures that the [#storageOutages] explain.
@@ -339,7 +339,7 @@ public final class Observation {
 
     /// Returns all nodes, in natural order.
     public List<NodeName> nodes() {
-        return situation.inventory().nodes().stream().map(Node::name).toList();
+        return situation.nodes().stream().map(Node::name).toList();
     }
 
     /// Returns the resources that run on a node according to its history; empty for an unknown node.
@@ -367,7 +367,7 @@ public final class Observation {
 
     /// Returns the agent of the primitive with this name.
     public Optional<AgentName> agent(String resourceName) {
-        for (Primitive primitive : situation.inventory().primitives()) {
+        for (Primitive primitive : situation.primitives()) {
             boolean isMeant =
                     primitive.id().equals(resourceName)
                             || situation
@@ -387,21 +387,21 @@ public final class Observation {
 
     /// Returns the value of a cluster option, from the sets whose rules apply now.
     public Optional<String> option(String name) {
-        return situation.inventory().options().raw(name);
+        return situation.options().raw(name);
     }
 
     public boolean isFencingEnabled() {
-        return situation.inventory().options().fencingEnabled();
+        return situation.options().fencingEnabled();
     }
 
     /// Whether `placement-strategy` makes the scheduler respect the capacity of the nodes.
     public boolean countsCapacity() {
-        return situation.inventory().options().countsCapacity();
+        return situation.countsCapacity();
     }
 
     /// Whether the whole cluster is in maintenance mode, so that it only observes.
     public boolean isInMaintenanceMode() {
-        return situation.inventory().options().maintenanceMode();
+        return situation.options().maintenanceMode();
     }
 
     /// Returns the parameters that a resource's agent gets on a node; empty for an unknown resource.
@@ -433,7 +433,7 @@ public final class Observation {
 
     /// Whether a single failed start is enough to ban a resource from a node.
     public boolean startFailureIsFatal() {
-        return situation.inventory().options().startFailureIsFatal();
+        return situation.options().startFailureIsFatal();
     }
 
     private Set<String> collectNames() {

@@ -55,7 +55,7 @@ public final class ObservedMemory {
 
     /// Returns the hosts in service that have not reported, although others have.
     public List<NodeName> unchecked() {
-        return situation.inventory().nodes().stream()
+        return situation.nodes().stream()
                 .filter(it ->
                         counts()
                                 && it.isClusterNode()

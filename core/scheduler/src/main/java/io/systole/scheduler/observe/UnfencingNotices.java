@@ -18,7 +18,7 @@ final class UnfencingNotices {
     }
 
     List<String> messages() {
-        if (!situation.inventory().options().unfencing()) return List.of();
+        if (!situation.options().unfencing()) return List.of();
         var nodes = new LinkedHashSet<Node>();
         for (RecoveryNeed finding : situation.recoveryNeeds())
             if (finding instanceof RecoveryNeed.FencingWanted wanted) nodes.add(wanted.node());

@@ -65,7 +65,7 @@ public final class LifecycleOrders {
         this.assignment = planning.assignment();
         this.constraints = planning.constraints();
         this.movingInstances = new InstanceHandover(situation, assignment);
-        this.capacityMatters = situation.inventory().options().countsCapacity();
+        this.capacityMatters = situation.countsCapacity();
     }
 
     /// Adds the orders of every top-level resource, in the order of the configuration.
@@ -162,7 +162,7 @@ public final class LifecycleOrders {
         List<Node> active = situation.of(resource).active();
         // A restart in place frees nothing, but under `pacemaker` the others wait for it, too.
         if (!active.equals(assignment.node(resource).stream().toList())
-                || !situation.inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS))
+                || !situation.follows(Behavior.RESOLVE_STUCK_ACTIONS))
             for (Node node : active)
                 draft.order(end(resource, STOP), ActionOrder.side(capacityFreed(node)), CAPACITY);
         // The initial nodes are all those that the placement has considered for the resource.

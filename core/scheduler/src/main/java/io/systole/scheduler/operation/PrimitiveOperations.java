@@ -105,7 +105,7 @@ final class PrimitiveOperations {
     /// mistaken for the resource. So the leftover's stop must not wait for dependants, which may wait for the fencing.
     private boolean isLostWithItsHost() {
         var situation = planning.situation();
-        return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+        return situation.follows(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && activity.isActive()
                 && activity.active().stream().noneMatch(it -> situation.of(it).isReachable());
     }
@@ -114,10 +114,7 @@ final class PrimitiveOperations {
     /// mistaken for the resource.
     private void orderLeftoversFirst() {
         if (!activity.failed()
-                || !planning.situation()
-                        .inventory()
-                        .policy()
-                        .has(Behavior.PROBE_AFTER_FAILED_MIGRATION)) return;
+                || !planning.situation().follows(Behavior.PROBE_AFTER_FAILED_MIGRATION)) return;
         for (Node node : activity.active()) {
             if (activity.migrations().leftovers().contains(node)
                     || !planning.assignment().of(node).isClean()) continue;

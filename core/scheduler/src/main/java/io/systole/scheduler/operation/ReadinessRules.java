@@ -60,7 +60,7 @@ public final class ReadinessRules implements Readiness {
     /// others.
     private NoQuorum effectivePolicy(Resource resource) {
         if (situation.quorate()) return NoQuorum.IGNORE;
-        NoQuorum policy = situation.inventory().options().noQuorum();
+        NoQuorum policy = situation.options().noQuorum();
         if (policy != NoQuorum.DEMOTE) return policy;
         return assignment.currentRole(resource).below(Role.UNPROMOTED)
                 ? NoQuorum.STOP

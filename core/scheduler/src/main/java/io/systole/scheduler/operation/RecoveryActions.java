@@ -56,7 +56,7 @@ public final class RecoveryActions {
         clear.setMeta("op_no_wait", "true");
         // The clearing ends the transition, and the next plan would not know of the failure.
         var situation = planning.situation();
-        if (situation.inventory().policy().has(Behavior.READ_HIDDEN_FAILURES)
+        if (situation.follows(Behavior.READ_HIDDEN_FAILURES)
                 && situation.of(resource).failed()
                 && !resource.isConnection())
             draft.order(

@@ -20,10 +20,10 @@ public final class RemovedFailCounts {
     public static void clear(Planning planning) {
         var situation = planning.situation();
         var assignment = planning.assignment();
-        if (!situation.inventory().options().stopRemoved()) return;
+        if (!situation.options().stopRemoved()) return;
         for (Resource resource : assignment.topLevel()) {
             if (!(resource instanceof Primitive primitive) || !primitive.isRemoved()) continue;
-            for (Node node : situation.inventory().nodes()) {
+            for (Node node : situation.nodes()) {
                 if (!assignment.of(node).online() || situation.ownFailCount(primitive, node) == 0)
                     continue;
                 Action clear =

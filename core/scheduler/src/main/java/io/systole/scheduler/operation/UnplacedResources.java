@@ -11,7 +11,7 @@ public final class UnplacedResources {
 
     public static void withdrawActions(Planning planning) {
         var assignment = planning.assignment();
-        for (Primitive primitive : planning.situation().inventory().primitives()) {
+        for (Primitive primitive : planning.situation().primitives()) {
             if (assignment.nextRole(primitive) == Role.STOPPED
                     && assignment.node(primitive).isEmpty()) {
                 planning.draft().withdraw(primitive);

@@ -63,7 +63,7 @@ public final class ActionSelection {
         for (Resource resource : planning.assignment().topLevel()) selection.consider(resource);
         selection.addMaintenanceAction();
         selection.considerAll(planning.draft().actions());
-        if (planning.situation().inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS))
+        if (planning.situation().follows(Behavior.RESOLVE_STUCK_ACTIONS))
             selection.ignoreStopsOnUnreachableNodes();
         return selection.chosen;
     }
@@ -75,7 +75,7 @@ public final class ActionSelection {
         var chosenIds = new BitSet();
         for (Action action : chosen) chosenIds.set(action.id());
         for (Action action : chosen) {
-            boolean stops = action.is(Task.STOP) && !action.isPseudo();
+            boolean stops = action.performs(Task.STOP);
             if (!stops && !arrivesOnEvacuatedNode(action)) continue;
             for (Relation relation : action.before()) {
                 Action first = relation.other();
@@ -93,13 +93,13 @@ public final class ActionSelection {
     private boolean waitsForBlockedStop(Action stop, Action then) {
         return then.is(Task.STOP)
                 && stop.node().equals(then.node())
-                && stop.node().filter(node -> assignment.of(node).shuttingDown()).isPresent()
-                && stop.primitive().filter(assignment::isManaged).isPresent();
+                && stop.isOn(node -> assignment.of(node).shuttingDown())
+                && stop.isOf(assignment::isManaged);
     }
 
     private boolean arrivesOnEvacuatedNode(Action action) {
         return action.is(Task.MIGRATE_FROM)
-                && action.node().filter(node -> assignment.of(node).isBeingEvacuated()).isPresent();
+                && action.isOn(node -> assignment.of(node).isBeingEvacuated());
     }
 
     private void consider(Resource resource) {
@@ -130,7 +130,7 @@ public final class ActionSelection {
 
     /// Adds the pseudo-action that informs remote nodes of a change of their maintenance mode.
     private void addMaintenanceAction() {
-        for (Node node : situation.inventory().nodes()) {
+        for (Node node : situation.nodes()) {
             var condition = assignment.of(node);
             if (!node.isPacemakerRemote()
                     || condition.maintenance() == condition.contact().recordedMaintenance())

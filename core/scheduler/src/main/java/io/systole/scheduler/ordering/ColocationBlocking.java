@@ -14,7 +14,6 @@ import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
-import java.util.Collections;
 import java.util.List;
 
 /// Prevents starts and promotions of resources whose mandatory colocation partner can't be started or promoted.
@@ -66,13 +65,11 @@ final class ColocationBlocking {
     /// and stays where it is. In both cases the dependent loses nothing that it has now. Its start must then stay runnable,
     /// because a running resource whose start can't run is stopped. The same goes for a dependent that a hold keeps running.
     private boolean keepsRunningWithout(Resource dependent, Resource primary) {
-        if (!situation.inventory().policy().has(Behavior.KEEP_BESIDE_BLOCKED)) return false;
+        if (!situation.follows(Behavior.KEEP_BESIDE_BLOCKED)) return false;
         if (assignment.holds().keepsRunning(dependent)) return true;
         return dependent instanceof Primitive primitive
                 && primitive.isMigratable()
-                && (situation.of(primary).blocked()
-                        || Collections.disjoint(
-                                situation.of(primary).active(), situation.of(primitive).active()))
+                && (situation.of(primary).blocked() || !situation.shareNode(primary, primitive))
                 && staysOnItsNode(primitive);
     }
 

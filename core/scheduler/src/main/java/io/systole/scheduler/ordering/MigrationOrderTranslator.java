@@ -110,7 +110,7 @@ final class MigrationOrderTranslator {
     /// `continuity` it doesn't, because the dependency stays up while it migrates. The exceptions are group members,
     /// `kind=Serialize`, and the connection to a guest node, which follows the guest.
     private boolean waitsForArrival(ActionOrder order, Resource then) {
-        return !situation.inventory().policy().has(Behavior.MIGRATE_IN_PARALLEL)
+        return !situation.follows(Behavior.MIGRATE_IN_PARALLEL)
                 || order.flags().has(OrderFlag.SERIAL)
                 || isInGroup(then)
                 || isConnection(then);
@@ -120,7 +120,7 @@ final class MigrationOrderTranslator {
     /// dependant that has to stop does so before its dependency migrates, on any node. Under `continuity` only a dependant
     /// on the same node has to, because it may use the dependency there.
     private OrderFlags sameNodeRestriction() {
-        return situation.inventory().policy().has(Behavior.MIGRATE_IN_PARALLEL)
+        return situation.follows(Behavior.MIGRATE_IN_PARALLEL)
                 ? OrderFlags.of(OrderFlag.SAME_NODE)
                 : OrderFlags.NONE;
     }

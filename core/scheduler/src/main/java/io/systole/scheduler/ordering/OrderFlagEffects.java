@@ -122,7 +122,7 @@ final class OrderFlagEffects {
         return then.is(Task.START)
                 && !role.below(Role.STARTED)
                 && active.size() == 1
-                && then.node().filter(active.getFirst()::equals).isPresent();
+                && then.isOn(active.getFirst()::equals);
     }
 
     /// Makes the action required. A resource whose hold keeps it running is neither stopped nor started because of other

@@ -45,7 +45,7 @@ final class ProbeOrders {
         for (Resource resource : assignment.topLevel())
             resource.forEachPrimitive(this::extendProbeOrders);
         for (ActionOrder order : orders) afterProbesInsteadOfStop(order);
-        if (situation.inventory().policy().has(Behavior.WAIT_BEFORE_SHUTDOWN))
+        if (situation.follows(Behavior.WAIT_BEFORE_SHUTDOWN))
             List.copyOf(draft.actions()).stream()
                     .filter(it -> it.is(Task.SHUTDOWN))
                     .forEach(this::afterProbesOfItsNode);

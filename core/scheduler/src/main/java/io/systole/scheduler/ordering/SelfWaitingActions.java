@@ -63,7 +63,7 @@ record SelfWaitingActions(
 
     /// Whether the action runs on a remote or guest node, and so needs that node's connection.
     private static boolean isBehindConnection(Action action) {
-        return action.node().filter(Node::isPacemakerRemote).isPresent();
+        return action.isOn(Node::isPacemakerRemote);
     }
 
     /// Whether the relation will certainly stay. A wait for capacity, or for a resource that must not share the node, may still

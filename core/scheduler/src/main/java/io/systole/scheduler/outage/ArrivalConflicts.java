@@ -35,7 +35,7 @@ public final class ArrivalConflicts {
         this.plan = analysis.plan();
         this.paths = new PlanPaths(plan);
         this.constraints = analysis.constraints().all();
-        this.usesUtilization = situation.inventory().options().countsCapacity();
+        this.usesUtilization = situation.countsCapacity();
     }
 
     public List<Deadlock.Conflict> find() {

@@ -72,7 +72,7 @@ final class DirectCauses {
         if (!displacing(resource).isEmpty()) return InterruptionCause.DISPLACED;
         if (assignment.node(resource).isEmpty()) return InterruptionCause.NO_PLACE;
         // The resource is interrupted although it keeps its node, or it moves by stop and start.
-        return plan.moves().get(resource.index()) instanceof MoveKind.None
+        return plan.moveOf(resource) instanceof MoveKind.None
                 ? InterruptionCause.REARRANGED
                 : InterruptionCause.RELOCATED;
     }
@@ -92,9 +92,7 @@ final class DirectCauses {
                                         || situation.isDownOrLosesNode(it.resource())))
                 .map(FixedPlacement::resource)
                 .filter(it -> mayGiveWay(resource, it))
-                .filter(it ->
-                        situation.of(it).failed()
-                                || !situation.of(it).active().contains(home.get()))
+                .filter(it -> situation.of(it).failed() || !situation.isActiveOn(it, home.get()))
                 .filter(it -> isOverfull(home.get()) || excludesResident(it, home.get()))
                 .toList();
     }
@@ -106,7 +104,7 @@ final class DirectCauses {
 
     /// Whether the node lacks the capacity to keep all its resources beside those that the plan brings.
     private boolean isOverfull(Node node) {
-        return situation.inventory().options().countsCapacity()
+        return situation.countsCapacity()
                 && CapacityLedger.free(node, effects.ledger().duringPlan(node)).isExceeded();
     }
 
@@ -114,7 +112,7 @@ final class DirectCauses {
     private boolean excludesResident(Primitive newcomer, Node node) {
         return constraints.colocations(newcomer).stream()
                 .filter(it -> it.score().isMinusInfinity())
-                .anyMatch(it -> situation.of(it.partnerOf(newcomer)).active().contains(node));
+                .anyMatch(it -> situation.isActiveOn(it.partnerOf(newcomer), node));
     }
 
     /// Returns the cause in the resource itself, if there is one: a failure, or a request.
@@ -136,8 +134,7 @@ final class DirectCauses {
         if (resource.isRemoved() && !isOutnumberedByFailure(resource))
             return Optional.of(InterruptionCause.REMOVED);
         if (resource.targetRole() == Role.STOPPED) return Optional.of(InterruptionCause.DISABLED);
-        if (situation.inventory().options().stopAll())
-            return Optional.of(InterruptionCause.STOP_ALL);
+        if (situation.options().stopAll()) return Optional.of(InterruptionCause.STOP_ALL);
         if (banned.contains(resource)) return Optional.of(InterruptionCause.TICKET_LOST);
         if (isWithoutQuorum(resource)) return Optional.of(InterruptionCause.NO_QUORUM);
         if (assignment.locks().containsKey(resource))
@@ -186,13 +183,13 @@ final class DirectCauses {
             return false;
         Node home = activity.active().getFirst();
         return assignment.of(home).isBeingEvacuated()
-                && assignment.node(resource).filter(node -> node != home).isPresent();
+                && assignment.isOn(resource, node -> node != home);
     }
 
     /// Whether a changed definition is the cause: the resource is [#replaced], or it is redefined and keeps its node.
     private boolean isInterruptedByChange(Primitive resource) {
         boolean stays =
-                plan.moves().get(resource.index()) instanceof MoveKind.None
+                plan.moveOf(resource) instanceof MoveKind.None
                         && assignment.node(resource).isPresent();
         return (stays && drift.isRedefined(resource)) || replaced.contains(resource);
     }
@@ -217,7 +214,7 @@ final class DirectCauses {
 
     private boolean isWithoutQuorum(Primitive resource) {
         if (situation.quorate() || resource.options().requires() == Requires.NOTHING) return false;
-        NoQuorum policy = situation.inventory().options().noQuorum();
+        NoQuorum policy = situation.options().noQuorum();
         return switch (policy) {
             case STOP, DEMOTE, FENCE -> true;
             case FREEZE, IGNORE -> false;

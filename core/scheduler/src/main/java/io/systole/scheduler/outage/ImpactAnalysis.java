@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,7 @@ public final class ImpactAnalysis {
         this.plan = plan;
         this.drift = drift;
 
-        for (Primitive primitive : situation.inventory().primitives()) {
+        for (Primitive primitive : situation.primitives()) {
             if (isIgnored(primitive)) continue;
             var effect = effects.interruption(primitive);
             if (effect.isEmpty()) continue;
@@ -134,7 +135,7 @@ public final class ImpactAnalysis {
                 .flatMap(it -> effects.of(it).stream())
                 .filter(it -> it.is(Task.PROMOTE))
                 .flatMap(it -> it.node().stream())
-                .filter(it -> !situation.of(instance).active().contains(it))
+                .filter(it -> !situation.isActiveOn(instance, it))
                 .map(Node::name)
                 .findFirst();
     }
@@ -211,6 +212,11 @@ public final class ImpactAnalysis {
         return effects.of(resource);
     }
 
+    /// Whether such an action of the resource gets into the transition.
+    public boolean plans(Primitive resource, Predicate<PlannedAction> which) {
+        return chosen(resource).stream().anyMatch(which);
+    }
+
     public Set<Node> fenced() {
         return effects.fenced();
     }
@@ -284,11 +290,11 @@ public final class ImpactAnalysis {
     public ImpactReport impact(Function<Primitive, String> because, Function<Hold, String> held) {
         var impacts = new ArrayList<ResourceImpact>();
         for (Interruption it : interruptions) impacts.add(impactOf(it, because));
-        for (Primitive it : situation.inventory().primitives())
+        for (Primitive it : situation.primitives())
             if (effects.live(it).orElse(null) instanceof MoveKind.Live(var from, var to, _))
                 impacts.add(new ResourceImpact.Live(it.id(), from.name(), to.name()));
         var uncertainVms = new ArrayList<UncertainVm>();
-        for (Primitive it : situation.inventory().primitives())
+        for (Primitive it : situation.primitives())
             if (staysInPlace(it)) UncertainVmFinder.of(situation, it).ifPresent(uncertainVms::add);
         return new ImpactReport(impacts, stays(held), uncertainVms);
     }

@@ -42,12 +42,11 @@ public final class MemoryReview {
 
     /// The last steps of a migration may be left for a later transition.
     private boolean arrives(Primitive vm) {
-        return analysis.chosen(vm).stream()
-                .anyMatch(it -> it.is(Task.START) || it.is(Task.MIGRATE_TO));
+        return analysis.plans(vm, it -> it.is(Task.START) || it.is(Task.MIGRATE_TO));
     }
 
     private boolean has(Primitive vm, Task task, Node host) {
-        return analysis.chosen(vm).stream().anyMatch(it -> it.is(task) && it.isOn(host));
+        return analysis.plans(vm, it -> it.is(task) && it.isOn(host));
     }
 
     /// Returns a hold for each migration that can wait, and whose VM does not fit with those that must run with it. The other

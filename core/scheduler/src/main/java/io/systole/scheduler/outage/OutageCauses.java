@@ -131,8 +131,7 @@ final class OutageCauses {
     private boolean isFailedBeneath(Primitive resource, Primitive instance) {
         return !resource.isMigratable()
                 && situation.of(instance).failed()
-                && !Collections.disjoint(
-                        situation.of(instance).active(), situation.of(resource).active());
+                && situation.shareNode(instance, resource);
     }
 
     /// Returns a cause if the last resource of the chain has no node because it must run with a resource that is stopped on
@@ -234,8 +233,7 @@ final class OutageCauses {
                 && index.between(partner, resource).isEmpty()
                 && !index.colocations(resource, partner).isEmpty()
                 && ((resource.isMigratable() && situation.of(partner).blocked())
-                        || Collections.disjoint(
-                                situation.of(partner).active(), situation.of(resource).active()));
+                        || !situation.shareNode(partner, resource));
     }
 
     private boolean isHealthy(Primitive resource) {
@@ -329,8 +327,7 @@ final class OutageCauses {
     private Stream<Primitive> ownersOfImpossibleInputs(
             PlannedAction action, Primitive asking, Set<PlannedAction> seen) {
         if (plan.isRunnable(action) || !seen.add(action)) return Stream.empty();
-        if (action.primitive().filter(it -> it != asking).isPresent())
-            return action.primitive().stream();
+        if (action.isOf(it -> it != asking)) return action.primitive().stream();
         var whole = action.resource().filter(it -> !asking.lineage().contains(it)).stream();
         return Stream.concat(
                 inputs(action).flatMap(it -> ownersOfImpossibleInputs(it, asking, seen)),

@@ -73,7 +73,7 @@ public final class PlanCost {
         for (Interruption it : analysis.interruptions())
             if (interruptsHealthyResource(it) && stopped.add(it.resource()))
                 found.add(lossOf(it, analysis));
-        for (Primitive it : analysis.situation().inventory().primitives())
+        for (Primitive it : analysis.situation().primitives())
             if (staysDown(it, analysis) && !stopped.contains(it))
                 found.add(
                         new Loss(
@@ -103,7 +103,7 @@ public final class PlanCost {
     private static boolean lacksPlace(Primitive resource, ImpactAnalysis analysis) {
         Predicate<Primitive> isUnplaced = it -> analysis.assignment().node(it).isEmpty();
         return isUnplaced.test(resource)
-                || (analysis.situation().inventory().options().countsCapacity()
+                || (analysis.situation().countsCapacity()
                         && analysis.constraints().dependencies(resource).stream()
                                 .filter(it -> !it.isUnique() && !it.utilization().isEmpty())
                                 .map(ServingInstances::interchangeableWith)
@@ -191,7 +191,7 @@ public final class PlanCost {
             if (instance.baseId().equals(it.resource().baseId()))
                 analysis.assignment().node(instance).ifPresent(served::add);
         });
-        return situation.inventory().nodes().stream()
+        return situation.nodes().stream()
                 .allMatch(node -> served.contains(node) || !situation.of(node).isUsable());
     }
 
@@ -211,8 +211,7 @@ public final class PlanCost {
     /// Whether the resource may be down on purpose: it has `on-drain=stop`, and some node is in standby.
     private static boolean mayBeDownForDrain(Primitive resource, Situation situation) {
         return resource.onDrain() == OnDrain.STOP
-                && situation.inventory().nodes().stream()
-                        .anyMatch(it -> situation.of(it).standby());
+                && situation.nodes().stream().anyMatch(it -> situation.of(it).standby());
     }
 
     /// Returns the resources that this plan interrupts or leaves down, but that another placement might spare. The greatest loss

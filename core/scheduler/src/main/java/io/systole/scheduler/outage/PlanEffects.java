@@ -85,7 +85,7 @@ final class PlanEffects {
     /// The live migration that the plan makes or completes.
     Optional<MoveKind.Live> live(Primitive resource) {
         boolean moves = has(resource, Task.MIGRATE_FROM) || has(resource, Task.MIGRATE_TO);
-        return moves && plan.moves().get(resource.index()) instanceof MoveKind.Live live
+        return moves && plan.moveOf(resource) instanceof MoveKind.Live live
                 ? Optional.of(live)
                 : Optional.empty();
     }
@@ -109,7 +109,7 @@ final class PlanEffects {
         boolean startsAgain = false;
         for (PlannedAction action : of(resource)) {
             if (action.is(Task.STOP)) action.node().ifPresent(remainingNodes::remove);
-            if (action.is(Task.START) && !action.isPseudo()) startsAgain = true;
+            if (action.performs(Task.START)) startsAgain = true;
         }
         boolean anyGone = remainingNodes.size() < activeNodes.size();
         boolean keepsRunning =

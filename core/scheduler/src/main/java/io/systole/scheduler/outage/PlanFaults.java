@@ -69,19 +69,18 @@ public record PlanFaults(
     private static long countStaying(ImpactAnalysis analysis, Predicate<NodeCondition> nodeFilter) {
         var situation = analysis.situation();
         long count = 0;
-        for (Node node : situation.inventory().nodes()) {
+        for (Node node : situation.nodes()) {
             if (!nodeFilter.test(situation.of(node))) continue;
             for (Primitive resource : situation.runningOn(node))
-                if (analysis.chosen(resource).stream()
-                        .noneMatch(it -> it.is(Task.STOP) && it.isOn(node))) count++;
+                if (!analysis.plans(resource, it -> it.is(Task.STOP) && it.isOn(node))) count++;
         }
         return count;
     }
 
     /// Counts the nodes whose capacity is exceeded, unless they only keep what they have. The default placement strategy ignores capacity.
     private static long overfilled(ImpactAnalysis analysis) {
-        if (!analysis.situation().inventory().options().countsCapacity()) return 0;
-        return analysis.situation().inventory().nodes().stream()
+        if (!analysis.situation().countsCapacity()) return 0;
+        return analysis.situation().nodes().stream()
                 .filter(it -> CapacityLedger.free(it, analysis.ledger().afterPlan(it)).isExceeded())
                 .filter(it -> gainsLoad(it, analysis))
                 .count();
@@ -141,9 +140,9 @@ public record PlanFaults(
     }
 
     private static long unfitArrivals(ImpactAnalysis analysis) {
-        return analysis.situation().inventory().primitives().stream()
+        return analysis.situation().primitives().stream()
                 .filter(vm ->
-                        analysis.plan().moves().get(vm.index()) instanceof MoveKind.Live move
+                        analysis.plan().moveOf(vm) instanceof MoveKind.Live move
                                 && analysis.situation().of(vm).unfit().exclude(move.to()))
                 .count();
     }

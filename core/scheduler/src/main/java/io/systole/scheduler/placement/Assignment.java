@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// The result of the placement stage: the node of each primitive, if it gets one, and its role there. The later stages plan the
 /// actions that lead to it.
@@ -120,6 +121,10 @@ public final class Assignment {
 
     public Optional<Node> node(Primitive resource) {
         return placementOf(resource).node();
+    }
+
+    public boolean isOn(Primitive resource, Predicate<Node> which) {
+        return node(resource).filter(which).isPresent();
     }
 
     public boolean isOn(Primitive resource, Node node) {

@@ -45,6 +45,14 @@ public final class Holds {
         return new Holds(all, allBans);
     }
 
+    public Holds with(Collection<? extends FixedPlacement> more) {
+        return with(more, List.of());
+    }
+
+    public Holds withBans(Collection<Ban> more) {
+        return with(List.of(), more);
+    }
+
     private static FixedPlacement stricter(FixedPlacement known, FixedPlacement other) {
         boolean replaces =
                 other instanceof Hold hold

@@ -32,7 +32,7 @@ public final class InstanceHandover {
 
     /// Whether the clone can do without the usual sequence, in which all instances stop before any starts.
     public boolean needsNoSequence(Clone clone) {
-        return situation.inventory().policy().has(Behavior.DEPEND_ON_USED_INSTANCES)
+        return situation.follows(Behavior.DEPEND_ON_USED_INSTANCES)
                 && !clone.isBundled()
                 && !clone.isPromotable()
                 && !clone.options().notifies();
@@ -60,7 +60,7 @@ public final class InstanceHandover {
         for (Resource instance : clone.children()) {
             assignment
                     .location(instance)
-                    .filter(to -> !situation.of(instance).active().contains(to))
+                    .filter(to -> !situation.isActiveOn(instance, to))
                     .ifPresent(to -> coming.put(to, instance));
         }
         if (coming.isEmpty()) return List.of();

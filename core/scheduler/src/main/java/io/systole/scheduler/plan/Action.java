@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// An action belongs to a [PlanDraft], and is mutable until the draft is frozen; then it becomes a [PlannedAction]. An action is
 /// *optional* until something requires it, and *runnable* unless something prevents it. A [Relation] is an order between
 /// this action and one other action.
-public final class Action {
+public final class Action implements ActionView {
     /// What a start or promotion has to wait for.
     public enum Prerequisite {
         NOTHING,
@@ -100,11 +100,7 @@ public final class Action {
         return task;
     }
 
-    /// Whether this is an unfencing, which gives a node access to shared devices and stops nothing.
-    public boolean isUnfencing() {
-        return is(Task.FENCE) && "on".equals(meta().get("stonith_action"));
-    }
-
+    @Override
     public boolean is(TaskName taskName) {
         return task.equals(taskName);
     }
@@ -114,16 +110,13 @@ public final class Action {
         return Optional.ofNullable(cancelledTask);
     }
 
+    @Override
     public long intervalMillis() {
         return intervalMillis;
     }
 
     public boolean isRecurring() {
         return intervalMillis > 0;
-    }
-
-    public boolean isProbe() {
-        return intervalMillis == 0 && is(Task.MONITOR);
     }
 
     public Optional<Resource> resource() {
@@ -134,6 +127,7 @@ public final class Action {
         return resource == candidate;
     }
 
+    @Override
     public Optional<Primitive> primitive() {
         return resource instanceof Primitive primitive ? Optional.of(primitive) : Optional.empty();
     }
@@ -142,6 +136,7 @@ public final class Action {
         return resource != null && resource == other.resource;
     }
 
+    @Override
     public Optional<Node> node() {
         return Optional.ofNullable(node);
     }
@@ -162,6 +157,7 @@ public final class Action {
         return runnable;
     }
 
+    @Override
     public boolean isPseudo() {
         return pseudo;
     }
@@ -229,7 +225,7 @@ public final class Action {
         return runnableFirsts;
     }
 
-    /// Returns the meta-attributes, which are written to the graph as `CRM_meta_*`.
+    @Override
     public Map<String, String> meta() {
         return Collections.unmodifiableMap(meta);
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The immutable result of planning: all actions of one decision, which of them are required and can run, and their order. It
@@ -148,9 +149,12 @@ public final class ActionPlan {
                                 && isRunnable(it));
     }
 
-    /// Returns how each resource moves, by resource index.
-    public List<MoveKind> moves() {
-        return moves;
+    public List<PlannedAction> chosen(Predicate<PlannedAction> which) {
+        return chosen().stream().filter(which).toList();
+    }
+
+    public MoveKind moveOf(Resource resource) {
+        return moves.get(resource.index());
     }
 
     /// Returns the resources whose agents reload changed parameters without a restart.

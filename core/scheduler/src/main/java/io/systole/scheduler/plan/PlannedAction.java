@@ -1,6 +1,5 @@
 package io.systole.scheduler.plan;
 
-import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -11,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The immutable form of an [Action] in a finished plan. Its orders are kept by the [ActionPlan].
-public final class PlannedAction {
+public final class PlannedAction implements ActionView {
     private final int id;
     private final String key;
     private final TaskName task;
@@ -64,19 +63,9 @@ public final class PlannedAction {
         return task;
     }
 
+    @Override
     public boolean is(TaskName taskName) {
         return task.equals(taskName);
-    }
-
-    /// Whether this really fences a node: it is neither an unfencing, nor the pseudo-action that stands for a guest node's
-    /// reset.
-    public boolean isFencing() {
-        return is(Task.FENCE) && !isUnfencing() && !pseudo;
-    }
-
-    /// Whether this is an unfencing, which gives a node access to shared devices and stops nothing.
-    public boolean isUnfencing() {
-        return is(Task.FENCE) && "on".equals(meta.get("stonith_action"));
     }
 
     /// If this is a cancellation, returns the task of the recurring operation that it ends.
@@ -84,6 +73,7 @@ public final class PlannedAction {
         return cancelledTask;
     }
 
+    @Override
     public long intervalMillis() {
         return intervalMillis;
     }
@@ -92,6 +82,7 @@ public final class PlannedAction {
         return resource;
     }
 
+    @Override
     public Optional<Primitive> primitive() {
         return resource.filter(Primitive.class::isInstance).map(Primitive.class::cast);
     }
@@ -100,6 +91,7 @@ public final class PlannedAction {
         return resource.isPresent() && resource.equals(other.resource);
     }
 
+    @Override
     public Optional<Node> node() {
         return node;
     }
@@ -122,7 +114,7 @@ public final class PlannedAction {
         return runnable;
     }
 
-    /// Whether the action only marks a point in time.
+    @Override
     public boolean isPseudo() {
         return pseudo;
     }
@@ -141,7 +133,7 @@ public final class PlannedAction {
         return priority;
     }
 
-    /// Returns the meta-attributes, which are written to the graph as `CRM_meta_*`.
+    @Override
     public Map<String, String> meta() {
         return meta;
     }

@@ -36,7 +36,7 @@ public final class FencingRequests {
         this.draft = draft;
         this.situation = situation;
         this.assignment = assignment;
-        var options = situation.inventory().options();
+        var options = situation.options();
         this.configuredAction = options.fencingAction();
         this.digests =
                 options.unfencing()
@@ -111,7 +111,7 @@ public final class FencingRequests {
     /// Whether an action of this necessity requires unfencing. In Pacemaker even the optional start of a running resource does,
     /// so that the resource is restarted.
     private boolean asksForUnfencing(Necessity necessity) {
-        return !situation.inventory().policy().has(Behavior.UNFENCE_WITHOUT_RESTART)
+        return !situation.follows(Behavior.UNFENCE_WITHOUT_RESTART)
                 || necessity == Necessity.REQUIRED;
     }
 
@@ -140,7 +140,7 @@ public final class FencingRequests {
         // The resource must leave the node before the node is unfenced again. Under `continuity` it
         // may leave by live migration (LEAVES_FIRST). Under Pacemaker's rules, a required unfencing
         // turns that migration into a stop and a start (PULLS_FIRST).
-        if (situation.inventory().policy().has(Behavior.UNFENCE_WITHOUT_RESTART))
+        if (situation.follows(Behavior.UNFENCE_WITHOUT_RESTART))
             draft.relate(stop, unfence, OrderFlag.PLAIN, OrderFlag.LEAVES_FIRST);
         else draft.relate(stop, unfence, OrderFlag.PULLS_FIRST);
     }

@@ -13,7 +13,7 @@ final class PriorityDelay {
     /// Sets `priority-fencing-delay` on the fencing action. The value is the configured seconds if the lost node has the highest
     /// priority and the online nodes are no majority, and otherwise 0. Does nothing if the option is not set.
     static void apply(Action fence, Node node, Situation situation) {
-        long delay = situation.inventory().options().priorityFencingDelay().roundedSeconds();
+        long delay = situation.options().priorityFencingDelay().roundedSeconds();
         if (delay <= 0) return;
         fence.setMeta(
                 "priority-fencing-delay", Long.toString(isDelayed(node, situation) ? delay : 0));
@@ -26,7 +26,7 @@ final class PriorityDelay {
         int online = 0;
         int highest = Integer.MIN_VALUE;
         int lowest = Integer.MAX_VALUE;
-        for (Node other : situation.inventory().nodes()) {
+        for (Node other : situation.nodes()) {
             if (!other.isClusterNode()) continue;
             members++;
             if (situation.of(other).online()) online++;

@@ -89,10 +89,10 @@ public record EvacuationLoops(
     }
 
     private static boolean isStopOnFencedNode(Action fence, Action action) {
-        return action.is(Task.STOP) && fence.node().filter(action::isOn).isPresent();
+        return action.is(Task.STOP) && fence.isOn(action::isOn);
     }
 
     private boolean hasFailed(Action stop) {
-        return stop.primitive().filter(it -> situation.of(it).failed()).isPresent();
+        return stop.isOf(it -> situation.of(it).failed());
     }
 }

@@ -68,12 +68,12 @@ public final class MigrationPriority {
     private static List<Action> deferBehindStarts(List<Action> actions) {
         Set<Primitive> stopping =
                 actions.stream()
-                        .filter(it -> it.is(Task.STOP) && !it.isPseudo())
+                        .filter(it -> it.performs(Task.STOP))
                         .flatMap(it -> it.primitive().stream())
                         .collect(Collectors.toSet());
         boolean isAnyDown =
                 actions.stream()
-                        .filter(it -> it.is(Task.START) && !it.isPseudo())
+                        .filter(it -> it.performs(Task.START))
                         .flatMap(it -> it.primitive().stream())
                         .anyMatch(it ->
                                 !stopping.contains(it)

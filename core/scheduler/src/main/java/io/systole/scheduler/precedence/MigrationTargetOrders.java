@@ -73,15 +73,12 @@ public record MigrationTargetOrders(PlanDraft draft, Situation situation, Assign
         if (!countsCapacity() && !situation.memory().counts()) return Map.of();
         return draft.actions().stream()
                 .filter(it -> it.isProbe() && it.node().isPresent())
-                .filter(it ->
-                        it.primitive()
-                                .filter(own -> takesRoom(own) && !situation.of(own).isActive())
-                                .isPresent())
+                .filter(it -> it.isOf(own -> takesRoom(own) && !situation.of(own).isActive()))
                 .collect(groupingBy(it -> it.node().orElseThrow()));
     }
 
     private boolean countsCapacity() {
-        return situation.inventory().options().countsCapacity();
+        return situation.countsCapacity();
     }
 
     private boolean takesRoom(Primitive resource) {
@@ -114,8 +111,6 @@ public record MigrationTargetOrders(PlanDraft draft, Situation situation, Assign
     /// Whether the earlier action stops or demotes, on the target, a resource that the VM must not run beside.
     private static boolean vacatesTarget(Relation relation, Node to) {
         Action first = relation.other();
-        return relation.has(OrderFlag.REQUIRED_SAME_NODE)
-                && first.isOn(to)
-                && (first.is(Task.STOP) || first.is(Task.DEMOTE));
+        return relation.has(OrderFlag.REQUIRED_SAME_NODE) && first.isOn(to) && first.takesDown();
     }
 }

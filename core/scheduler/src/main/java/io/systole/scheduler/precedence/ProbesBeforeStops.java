@@ -1,6 +1,5 @@
 package io.systole.scheduler.precedence;
 
-import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -26,7 +25,7 @@ public final class ProbesBeforeStops {
         // migration or its leftover.
         var stopsByNode = new LinkedHashMap<Node, List<Action>>();
         for (Action action : draft.actions())
-            if ((action.is(Task.STOP) || action.is(Task.DEMOTE))
+            if (action.takesDown()
                     && action.isRequired()
                     && !action.isPseudo()
                     && !action.isMigratable()
@@ -50,9 +49,7 @@ public final class ProbesBeforeStops {
             if (situation.of(probed).isActive()) continue;
             for (List<Action> onNode : stopsByNode.values())
                 for (Action stop : onNode)
-                    if (stop.primitive()
-                            .filter(dependant -> isNeeded(probed, dependant, needs))
-                            .isPresent())
+                    if (stop.isOf(dependant -> isNeeded(probed, dependant, needs)))
                         draft.relate(probe, stop, OrderFlag.PLAIN, OrderFlag.YIELDS);
         }
     }

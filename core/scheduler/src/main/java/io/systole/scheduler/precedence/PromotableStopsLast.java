@@ -50,10 +50,7 @@ public final class PromotableStopsLast {
     /// @param isUrgent whether a resource would be stopped or demoted even without a drain
     public static ActionPlan order(
             ActionPlan plan, Situation situation, Predicate<Primitive> isUrgent) {
-        var stops =
-                plan.chosen().stream()
-                        .filter(it -> stopsPromotableForDrain(it, situation))
-                        .toList();
+        var stops = plan.chosen(it -> stopsPromotableForDrain(it, situation));
         if (stops.isEmpty()) return plan;
         var rule = new PromotableStopsLast(plan, situation, isUrgent);
         ActionPlan ordered = plan;
@@ -69,11 +66,8 @@ public final class PromotableStopsLast {
     }
 
     private static boolean stopsPromotableForDrain(PlannedAction action, Situation situation) {
-        return action.is(Task.STOP)
-                && !action.isPseudo()
-                && action.primitive()
-                        .filter(it -> it.top() instanceof Clone clone && clone.isPromotable())
-                        .isPresent()
+        return action.performs(Task.STOP)
+                && action.isOf(it -> it.top() instanceof Clone clone && clone.isPromotable())
                 && action.node()
                         .map(situation::of)
                         .filter(it -> it.isClean() && it.isDrained())
@@ -109,14 +103,12 @@ public final class PromotableStopsLast {
         return migrates(action)
                 || action.is(Task.FENCE)
                 || recoveries.contains(action)
-                || action.primitive().filter(isUrgent).isPresent();
+                || action.isOf(isUrgent);
     }
 
     /// Whether the action is part of a live migration.
     private boolean migrates(PlannedAction action) {
         return Stream.of(Task.MIGRATE_TO, Task.MIGRATE_FROM, Task.STOP).anyMatch(action::is)
-                && action.primitive()
-                        .filter(it -> plan.moves().get(it.index()) instanceof MoveKind.Live)
-                        .isPresent();
+                && action.isOf(it -> plan.moveOf(it) instanceof MoveKind.Live);
     }
 }

@@ -27,11 +27,11 @@ public final class Recoveries {
     public static boolean bringsUp(PlannedAction action) {
         return (action.is(Task.START) || action.is(Task.PROMOTE))
                 && !action.isPseudo()
-                && action.primitive().filter(it -> !it.isFenceDevice()).isPresent();
+                && action.isOf(it -> !it.isFenceDevice());
     }
 
     private static boolean isAnonymous(PlannedAction action) {
-        return action.primitive().filter(it -> !it.isUnique()).isPresent();
+        return action.isOf(it -> !it.isUnique());
     }
 
     /// Whether neither the action's resource nor an interchangeable instance runs healthy on a clean node. For a

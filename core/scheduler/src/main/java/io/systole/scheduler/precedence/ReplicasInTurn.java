@@ -21,23 +21,19 @@ public final class ReplicasInTurn {
     public static ActionPlan order(ActionPlan plan, Situation situation, Constraints constraints) {
         // A host that shuts down or will be fenced has no time for that.
         List<PlannedAction> departures =
-                plan.chosen().stream()
-                        .filter(it ->
-                                it.is(Task.MIGRATE_TO)
-                                        && it.node()
-                                                .map(situation::of)
-                                                .filter(node ->
-                                                        node.isClean() && !node.shuttingDown())
-                                                .isPresent())
-                        .toList();
+                plan.chosen(it ->
+                        it.is(Task.MIGRATE_TO)
+                                && it.node()
+                                        .map(situation::of)
+                                        .filter(node -> node.isClean() && !node.shuttingDown())
+                                        .isPresent());
         ActionPlan ordered = plan;
         // From the last one on, so that the first waits for none.
         for (PlannedAction departure : departures.reversed()) {
             Set<Primitive> rivals = keptApart(departure.primitive().orElseThrow(), constraints);
             if (rivals.isEmpty()) continue;
             var arrivals = new ArrayList<>(plan.chosen());
-            arrivals.removeIf(it ->
-                    !it.is(Task.MIGRATE_FROM) || it.primitive().filter(rivals::contains).isEmpty());
+            arrivals.removeIf(it -> !it.is(Task.MIGRATE_FROM) || !it.isOf(rivals::contains));
             if (arrivals.isEmpty()) continue;
             var paths = new PlanPaths(ordered);
             Set<PlannedAction> waiting = paths.withSuccessors(List.of(departure));

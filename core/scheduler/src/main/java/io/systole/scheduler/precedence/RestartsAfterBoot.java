@@ -66,7 +66,7 @@ public final class RestartsAfterBoot {
                 PostponedBoots.of(situation, needs, this::isProbed, this::isStopped);
         boolean hasChanged = false;
         var handedOver = new HashSet<BootDependency>();
-        for (Primitive dependant : situation.inventory().primitives()) {
+        for (Primitive dependant : situation.primitives()) {
             if (!situation.of(dependant).isActive() && isProbed(dependant))
                 orderProbesBeforeBoots(dependant);
             if (!mayRestart(dependant)) continue;
@@ -91,7 +91,7 @@ public final class RestartsAfterBoot {
         for (Action boot : boots(dependant))
             if (!(boot.primitive().orElseThrow().top() instanceof Clone))
                 for (Action probe : draft.actionsOf(dependant))
-                    if (probe.isProbe() && probe.node().filter(Node::isClusterNode).isPresent())
+                    if (probe.isProbe() && probe.isOn(Node::isClusterNode))
                         draft.relate(probe, boot, OrderFlag.PLAIN, OrderFlag.YIELDS);
     }
 

@@ -17,11 +17,11 @@ import java.util.function.Predicate;
 public record RoomOrders(Situation situation, Predicate<Primitive> isDisplaced) {
 
     public ActionPlan addedTo(ActionPlan plan) {
-        var fencings = plan.chosen().stream().filter(PlannedAction::isFencing).toList();
-        var probes = plan.chosen().stream().filter(this::mayFindResource).toList();
-        var stops = plan.chosen().stream().filter(this::isDisplacedStop).toList();
+        var fencings = plan.chosen(PlannedAction::isFencing);
+        var probes = plan.chosen(this::mayFindResource);
+        var stops = plan.chosen(this::isDisplacedStop);
         ActionPlan ordered = after(after(plan, fencings, stops), probes, stops);
-        var claims = plan.chosen().stream().filter(this::mayClaimRoom).toList();
+        var claims = plan.chosen(this::mayClaimRoom);
         if (claims.isEmpty()) return ordered;
         // Each arrival on a node with a declared capacity waits for that pseudo-action.
         for (PlannedAction freed : plan.chosen())
@@ -47,7 +47,7 @@ public record RoomOrders(Situation situation, Predicate<Primitive> isDisplaced) 
     }
 
     private static boolean isProbe(PlannedAction action) {
-        return action.is(Task.MONITOR) && action.intervalMillis() == 0;
+        return action.isProbe();
     }
 
     private static ActionPlan after(
@@ -59,13 +59,10 @@ public record RoomOrders(Situation situation, Predicate<Primitive> isDisplaced) 
     }
 
     private boolean mayFindResource(PlannedAction action) {
-        return isProbe(action)
-                && action.primitive().filter(it -> !situation.of(it).isActive()).isPresent();
+        return isProbe(action) && action.isOf(it -> !situation.of(it).isActive());
     }
 
     private boolean isDisplacedStop(PlannedAction action) {
-        return action.is(Task.STOP)
-                && !action.isPseudo()
-                && action.primitive().filter(isDisplaced).isPresent();
+        return action.performs(Task.STOP) && action.isOf(isDisplaced);
     }
 }

@@ -40,11 +40,8 @@ public final class UnmountsFirst {
     }
 
     private static boolean isUnmountInService(PlannedAction action, Situation situation) {
-        return action.is(Task.STOP)
-                && !action.isPseudo()
-                && action.primitive()
-                        .filter(it -> it.top() instanceof Clone && it.agent().isStorage())
-                        .isPresent()
+        return action.performs(Task.STOP)
+                && action.isOf(it -> it.top() instanceof Clone && it.agent().isStorage())
                 && action.node()
                         .map(situation::of)
                         .filter(it -> it.isClean() && !it.isDrained())
@@ -61,14 +58,11 @@ public final class UnmountsFirst {
         Node host = unmount.node().orElseThrow();
         Set<Primitive> arriving =
                 paths.withSuccessors(List.of(unmount)).stream()
-                        .filter(it -> it.is(Task.START) && !it.isPseudo() && it.isOn(host))
+                        .filter(it -> it.performs(Task.START) && it.isOn(host))
                         .flatMap(it -> it.primitive().stream())
                         .collect(Collectors.toSet());
         List<PlannedAction> stops =
-                paths.chosen(it ->
-                        it.is(Task.STOP)
-                                && !it.isPseudo()
-                                && it.primitive().filter(arriving::contains).isPresent());
+                paths.chosen(it -> it.performs(Task.STOP) && it.isOf(arriving::contains));
         if (stops.isEmpty()) return stops;
         Set<PlannedAction> recoveries = Recoveries.find(paths, situation);
         boolean canWait =
@@ -77,7 +71,7 @@ public final class UnmountsFirst {
                                 it.equals(unmount)
                                         || it.isFencing()
                                         || recoveries.contains(it)
-                                        || it.primitive().filter(isUrgent).isPresent());
+                                        || it.isOf(isUrgent));
         return canWait ? stops : List.of();
     }
 }

@@ -49,7 +49,7 @@ final class DrainStops {
     /// Returns the drained node on which the resource ran when the drain began, unless it has run on another node since.
     private static Optional<Node> notedNode(Primitive primitive, Situation situation) {
         if (situation.isServing(primitive)) return Optional.empty();
-        for (Node node : situation.inventory().nodes()) {
+        for (Node node : situation.nodes()) {
             String note = node.attribute(DrainNote.ATTRIBUTE).orElse("");
             boolean isDrained = situation.of(node).online() && situation.of(node).isDrained();
             if (!isDrained || !DrainNote.parseRan(note).contains(primitive.top().id())) continue;
@@ -76,9 +76,7 @@ final class DrainStops {
     }
 
     private static boolean showsRunning(HistoryEntry entry) {
-        return entry.succeeded()
-                && entry.exitCode() == ExitCode.OK
-                && !entry.task().equals(Task.STOP);
+        return entry.succeeded() && entry.exitCode() == ExitCode.OK && !entry.is(Task.STOP);
     }
 
     /// Returns the node where the resource is active, or was before it was stopped.
@@ -86,7 +84,7 @@ final class DrainStops {
             Primitive primitive, Situation situation, Map<Primitive, Latest> latest) {
         if (situation.of(primitive).isActive()) return situation.currentNode(primitive);
         return Optional.ofNullable(latest.get(primitive))
-                .filter(last -> last.entry().task().equals(Task.STOP))
+                .filter(last -> last.entry().is(Task.STOP))
                 .map(Latest::node);
     }
 

@@ -18,7 +18,7 @@ public record ProbeScope(Situation situation, Assignment assignment) {
 
     /// Whether anything may be probed on the node. A remote or guest node also needs a connection that allows probes.
     boolean allowsProbes(Node node) {
-        return situation.inventory().options().startupProbes()
+        return situation.options().startupProbes()
                 && (!node.isPacemakerRemote() || assignment.of(node).contact().probesAllowed());
     }
 

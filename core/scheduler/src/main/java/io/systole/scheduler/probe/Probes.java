@@ -71,7 +71,7 @@ public final class Probes {
     }
 
     private void plan() {
-        for (Node node : situation.inventory().nodes()) {
+        for (Node node : situation.nodes()) {
             NodeCondition condition = assignment.of(node);
             if (!condition.online() || condition.unclean()) continue;
             if (!scope.allowsProbes(node)) continue;
@@ -120,7 +120,7 @@ public final class Probes {
         // A VM that can migrate needs any node that is not banned. Another VM must be allowed to
         // stay on its host.
         List<Node> places = vm.isMigratable() ? scores.nodes() : List.of(host);
-        return !situation.inventory().options().stopAll()
+        return !situation.options().stopAll()
                 && (vm.isMigratable() || assignment.of(host).isUsable())
                 && places.stream().anyMatch(it -> scores.has(it) && !scores.of(it).isNegative());
     }
@@ -229,7 +229,7 @@ public final class Probes {
     /// Whether a guest node is probed even if its VM is about to move. The resources inside keep running during a migration, so
     /// they might run twice if they were started elsewhere without a probe.
     private boolean isProbedWhileMoving() {
-        return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES);
+        return situation.follows(Behavior.KEEP_GUEST_NODES);
     }
 
     /// Plans one probe with its expected result, and makes the starts and reloads of the resource, or of its clone, wait
@@ -238,7 +238,7 @@ public final class Probes {
         Action probe = draft.obtain(resource, Task.MONITOR, node, Necessity.REQUIRED);
         probe.require(); // probes are allowed even for unmanaged resources
         fencingRequests.unfenceBefore(probe, Necessity.REQUIRED);
-        boolean active = situation.of(resource).active().contains(node);
+        boolean active = situation.isActiveOn(resource, node);
         // The expected exit code is 7 for "not running", 8 for "promoted", and otherwise 0.
         // A guest is out of sight if its agent may miss it, for example without the domain XML.
         // Then 7 is expected although the guest runs. An unexpected result would be recorded as
@@ -264,7 +264,7 @@ public final class Probes {
         if (waiting instanceof Clone clone
                 && clone.isPromotable()
                 && node.isClusterNode()
-                && situation.inventory().policy().has(Behavior.PROBE_BEFORE_PROMOTION))
+                && situation.follows(Behavior.PROBE_BEFORE_PROMOTION))
             draft.order(side(probe), side(clone, Task.PROMOTE), OrderFlag.PLAIN, OrderFlag.YIELDS);
         return probe;
     }

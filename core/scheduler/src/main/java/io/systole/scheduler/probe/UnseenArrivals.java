@@ -59,7 +59,7 @@ final class UnseenArrivals {
                 .filter(history ->
                         lastChange(history) < staleBefore || mayBeStarting(resource, history))
                 .map(OperationHistory::node)
-                .filter(node -> !node.isGuest() && !situation.of(resource).active().contains(node))
+                .filter(node -> !node.isGuest() && !situation.isActiveOn(resource, node))
                 .filter(this::canBeProbed)
                 .toList();
     }
@@ -72,8 +72,7 @@ final class UnseenArrivals {
                 || vm.isConnection()
                 || !activity.managed()
                 || activity.active().size() != 1
-                || assignment.node(vm).filter(activity.active()::contains).isPresent())
-            return Optional.empty();
+                || assignment.isOn(vm, activity.active()::contains)) return Optional.empty();
         return situation.histories(vm).stream()
                 .filter(it -> activity.active().contains(it.node()) && canBeProbed(it.node()))
                 .filter(it -> HiddenOperation.mayBeDeparture(it.record().entries()))
@@ -87,7 +86,7 @@ final class UnseenArrivals {
 
     /// Whether these rules apply: the policy is `continuity`, and the resource can migrate and is no anonymous instance.
     private boolean appliesTo(Primitive resource) {
-        return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+        return situation.follows(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && resource.isMigratable()
                 && resource.isUnique();
     }
@@ -126,8 +125,7 @@ final class UnseenArrivals {
         for (OperationHistory history : situation.histories(resource)) {
             if (!active.contains(history.node())) continue;
             for (HistoryEntry entry : history.entries())
-                if (entry.task().equals(Task.START) || entry.task().equals(Task.MIGRATE_FROM))
-                    return List.of();
+                if (entry.is(Task.START) || entry.is(Task.MIGRATE_FROM)) return List.of();
         }
         return hostsWithoutHistory(resource);
     }
@@ -135,7 +133,7 @@ final class UnseenArrivals {
     /// Returns the clean cluster nodes that have no history of the resource.
     List<Node> hostsWithoutHistory(Primitive resource) {
         var known = situation.histories(resource).stream().map(OperationHistory::node).toList();
-        return situation.inventory().nodes().stream()
+        return situation.nodes().stream()
                 .filter(node -> node.isClusterNode() && canBeProbed(node) && !known.contains(node))
                 .toList();
     }
@@ -162,7 +160,7 @@ final class UnseenArrivals {
     }
 
     private static boolean hasOnlyMonitored(OperationHistory history) {
-        return history.entries().stream().allMatch(it -> it.task().equals(Task.MONITOR));
+        return history.entries().stream().allMatch(it -> it.is(Task.MONITOR));
     }
 
     private static long lastChange(OperationHistory history) {

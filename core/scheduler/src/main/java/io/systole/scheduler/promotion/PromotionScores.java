@@ -90,7 +90,7 @@ public final class PromotionScores {
     private Optional<Primitive> peerActiveOn(Primitive primitive, Node node) {
         for (Resource instance : placements.children(primitive.top())) {
             var peer = peer(instance, primitive);
-            if (peer.isPresent() && situation.of(peer.get()).active().contains(node)) return peer;
+            if (peer.isPresent() && situation.isActiveOn(peer.get(), node)) return peer;
         }
         return Optional.empty();
     }

@@ -43,10 +43,7 @@ public final class AwaitedServices {
     public AwaitedServices(ActionPlan plan, Situation situation) {
         this.plan = plan;
         this.situation = situation;
-        var starts =
-                plan.chosen().stream()
-                        .filter(it -> it.meta().containsKey(ServiceWait.META))
-                        .toList();
+        var starts = plan.chosen(it -> it.meta().containsKey(ServiceWait.META));
         var booting =
                 situation.inventory().all().stream()
                         .filter(it -> situation.of(it).health().serviceWait().isPresent())
@@ -73,11 +70,9 @@ public final class AwaitedServices {
     /// Lets the starts of VMs with a check end without waiting for the service.
     public static void markStarts(List<Action> chosen) {
         for (Action action : chosen)
-            if (action.is(Task.START)
-                    && !action.isPseudo()
-                    && action.primitive()
-                            .filter(it -> it.meta(ServiceHealth.CHECK).isPresent())
-                            .isPresent()) action.setMeta(ServiceWait.META, "background");
+            if (action.performs(Task.START)
+                    && action.isOf(it -> it.meta(ServiceHealth.CHECK).isPresent()))
+                action.setMeta(ServiceWait.META, "background");
     }
 
     /// Returns the actions that can't begin in this transition.

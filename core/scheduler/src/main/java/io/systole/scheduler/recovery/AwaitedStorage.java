@@ -25,9 +25,7 @@ public final class AwaitedStorage {
                         paths.chosen(it ->
                                 it.is(Task.SHUTDOWN)
                                         || it.isFencing()
-                                        || it.primitive()
-                                                .filter(constraints::lacksTicket)
-                                                .isPresent()));
+                                        || it.isOf(constraints::lacksTicket)));
         return paths.chosen(it ->
                 !due.contains(it)
                         && it.primitive().flatMap(situation::storageOutage).isPresent()
@@ -37,8 +35,7 @@ public final class AwaitedStorage {
     /// A migration that has begun is finished. The probe of a user waits, because its timeout would count as a failure.
     private static boolean wouldHang(PlannedAction action, Situation situation) {
         Primitive resource = action.primitive().orElseThrow();
-        boolean isProbeOfUser =
-                action.is(Task.MONITOR) && action.intervalMillis() == 0 && resource.isUnique();
+        boolean isProbeOfUser = action.isProbe() && resource.isUnique();
         return !action.isPseudo()
                 && (action.task().changesState() || isProbeOfUser)
                 && situation.of(resource).halfDone().isEmpty();

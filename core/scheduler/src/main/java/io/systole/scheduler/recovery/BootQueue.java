@@ -64,7 +64,7 @@ final class BootQueue {
             situation.histories(vm).stream()
                     .filter(it -> it.node() == node)
                     .flatMap(it -> it.entries().stream())
-                    .filter(it -> it.task().equals(Task.START) && it.succeeded())
+                    .filter(it -> it.is(Task.START) && it.succeeded())
                     .map(it -> Instant.ofEpochSecond(it.end()))
                     // A start far in the future comes from a wrong clock.
                     .filter(it ->
@@ -77,7 +77,7 @@ final class BootQueue {
 
     private Duration bootTime(Primitive vm) {
         return vm.meta("boot-time")
-                .or(() -> situation.inventory().options().raw("boot-time"))
+                .or(() -> situation.options().raw("boot-time"))
                 .flatMap(Interval::parse)
                 .map(it -> Duration.ofSeconds(it.roundedSeconds()))
                 .orElse(BOOT_TIME);
@@ -103,8 +103,7 @@ final class BootQueue {
             Node node = boot.start().node().orElseThrow();
             if (waiting.containsKey(boot.start()) || booting.containsKey(vm)) continue;
             reached(node.attribute(BootWait.LIMIT), node::equals)
-                    .or(() ->
-                            reached(situation.inventory().options().raw(BootWait.LIMIT), _ -> true))
+                    .or(() -> reached(situation.options().raw(BootWait.LIMIT), _ -> true))
                     .ifPresentOrElse(
                             wait -> boot.followers().forEach(it -> waiting.putIfAbsent(it, wait)),
                             () -> booting.put(vm, node));
@@ -136,8 +135,6 @@ final class BootQueue {
     }
 
     private static boolean isBoot(PlannedAction action) {
-        return action.is(Task.START)
-                && !action.isPseudo()
-                && action.primitive().filter(Primitive::isVm).isPresent();
+        return action.performs(Task.START) && action.isOf(Primitive::isVm);
     }
 }

@@ -79,13 +79,11 @@ public final class Deferral {
                                 !deferred.contains(it)
                                         && !it.isPseudo()
                                         && !it.is(Task.NOTIFY)
-                                        && it.primitive().filter(spared::containsKey).isEmpty()));
+                                        && !it.isOf(spared::containsKey)));
         var stops = new ArrayList<PlannedAction>();
         for (Primitive resource : spared.keySet())
             for (PlannedAction it : analysis.chosen(resource))
-                if ((it.is(Task.STOP) || it.is(Task.DEMOTE))
-                        && !it.cleansUp()
-                        && !awaited.contains(it)) stops.add(it);
+                if (it.takesDown() && !it.cleansUp() && !awaited.contains(it)) stops.add(it);
         return stops;
     }
 }

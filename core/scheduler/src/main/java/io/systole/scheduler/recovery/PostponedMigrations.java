@@ -60,9 +60,8 @@ public final class PostponedMigrations {
         Set<PlannedAction> urgentOrAwaited = urgent.withInputs();
         Predicate<Primitive> isNotAwaited =
                 vm ->
-                        analysis.chosen(vm).stream()
-                                .noneMatch(it ->
-                                        it.is(Task.MIGRATE_TO) && urgentOrAwaited.contains(it));
+                        !analysis.plans(
+                                vm, it -> it.is(Task.MIGRATE_TO) && urgentOrAwaited.contains(it));
         var notAwaited = migrating.stream().filter(isNotAwaited).toList();
         return Stream.of(
                         holds(withQueued(), givesWayTo),
@@ -123,7 +122,7 @@ public final class PostponedMigrations {
     private Stream<Primitive> withAllOthers(List<Primitive> vms) {
         if (vms.isEmpty()) return Stream.empty();
         var others =
-                situation.inventory().nodes().stream()
+                situation.nodes().stream()
                         .flatMap(it -> situation.runningOn(it).stream())
                         .filter(this::canStay);
         return Stream.concat(vms.stream(), others).distinct();
@@ -187,10 +186,7 @@ public final class PostponedMigrations {
                         .map(assignment::initialScores)
                         .anyMatch(scores ->
                                 scores.of(source(vm)).isNegative()
-                                        || assignment
-                                                .node(vm)
-                                                .filter(it -> scores.of(it).isInfinity())
-                                                .isPresent());
+                                        || assignment.isOn(vm, it -> scores.of(it).isInfinity()));
     }
 
     /// Whether any migration has ended within [#MAX_WAIT].

@@ -67,11 +67,10 @@ public final class PostponedRecoveries {
                 .forEach((dependant, nodes) -> {
                     for (PlannedAction candidate : plan.chosen())
                         if (takesDownDependency(candidate, dependant, needs)
-                                && candidate.node().filter(nodes::contains).isPresent()
-                                && candidate.primitive().filter(running::mustStop).isEmpty())
-                            postponed.add(candidate);
+                                && candidate.isOn(nodes::contains)
+                                && !candidate.isOf(running::mustStop)) postponed.add(candidate);
                 });
-        for (Primitive vm : situation.inventory().primitives())
+        for (Primitive vm : situation.primitives())
             if (vm.isVm() && !situation.of(vm).managed() && situation.isServing(vm))
                 for (PlannedAction candidate : plan.chosen())
                     if (takesDownDependency(candidate, vm, needs)
@@ -98,7 +97,7 @@ public final class PostponedRecoveries {
     /// what is left on the source.
     private static Optional<Node> targetOfUnfinished(
             Primitive vm, ActionPlan plan, Situation situation) {
-        if (plan.moves().get(vm.index()) instanceof MoveKind.Live move && move.resumed())
+        if (plan.moveOf(vm) instanceof MoveKind.Live move && move.resumed())
             return Optional.of(move.to());
         return situation.of(vm).migration() instanceof MigrationState.Arrived arrived
                         && !plan.stops(vm, arrived.host())
@@ -114,13 +113,11 @@ public final class PostponedRecoveries {
         boolean cannotStop =
                 action.is(Task.STOP)
                         ? action.isRequired() && !plan.isRunnable(action)
-                        : action.is(Task.MONITOR)
-                                && action.intervalMillis() == 0
-                                && activity.isLocationUncertain();
+                        : action.isProbe() && activity.isLocationUncertain();
         return cannotStop
                 && activity.managed()
                 && !activity.blocked()
-                && action.node().filter(node -> situation.of(node).isClean()).isPresent();
+                && action.isOn(node -> situation.of(node).isClean());
     }
 
     /// Returns the managed resources that can't stop now, with the nodes on which they may run.
@@ -159,9 +156,7 @@ public final class PostponedRecoveries {
 
     /// Whether the action is a real stop or demotion. A stop that `cleansUp` only removes a migration's leftover.
     private static boolean takesDown(PlannedAction action) {
-        return (action.is(Task.STOP) || action.is(Task.DEMOTE))
-                && !action.isPseudo()
-                && !action.cleansUp();
+        return action.takesDown() && !action.isPseudo() && !action.cleansUp();
     }
 
     /// Returns the resource, and the members before it in its group, with which it restarts.

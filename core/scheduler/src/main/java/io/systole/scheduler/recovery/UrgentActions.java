@@ -51,10 +51,9 @@ public final class UrgentActions {
         for (PlannedAction action : possible.chosen())
             if (action.is(Task.MONITOR))
                 urgentMonitor(action).ifPresent(it -> works.put(action, it));
-            else if (action.is(Task.STOP) && situation.inventory().options().isShutDown())
+            else if (action.is(Task.STOP) && situation.options().isShutDown())
                 works.put(action, new UrgentWork.Shutdown("the cluster"));
-            else if (action.is(Task.STOP)
-                    && action.primitive().filter(this::awaitsRescue).isPresent())
+            else if (action.is(Task.STOP) && action.isOf(this::awaitsRescue))
                 works.put(
                         action, new UrgentWork.Recovery(action.primitive().orElseThrow().baseId()));
             else if (action.is(Task.SHUTDOWN))
@@ -184,8 +183,7 @@ public final class UrgentActions {
         waiting.removeIf(PlannedAction::isFencing);
         // A migration off a host that stays in use may be making the room that others would have to
         // give up.
-        Predicate<PlannedAction> freesRoom =
-                it -> it.is(Task.STOP) && it.primitive().filter(this::couldKeepRoom).isPresent();
+        Predicate<PlannedAction> freesRoom = it -> it.is(Task.STOP) && it.isOf(this::couldKeepRoom);
         var stops = paths.chosen(freesRoom);
         if (stops.stream().anyMatch(it -> vms.contains(it.primitive().orElseThrow().id())))
             waiting.addAll(paths.withSuccessors(stops));
@@ -209,11 +207,8 @@ public final class UrgentActions {
     /// Returns the urgent actions, the actions of failed resources, and all actions that these wait for.
     Set<PlannedAction> withInputs() {
         return paths.withPredecessors(
-                paths.chosen(it ->
-                        works.containsKey(it)
-                                || it.primitive()
-                                        .filter(own -> situation.of(own).failed())
-                                        .isPresent()));
+                paths.chosen(
+                        it -> works.containsKey(it) || it.isOf(own -> situation.of(own).failed())));
     }
 
     /// Returns the actions that may fail and recur in each transition, and the actions that wait for them. Every fencing is among
@@ -223,13 +218,11 @@ public final class UrgentActions {
                 paths.chosen(it ->
                         it.isFencing()
                                 || (works.containsKey(it)
-                                        && it.primitive()
-                                                .filter(own -> failures(own) > MAX_FAILURES)
-                                                .isPresent())));
+                                        && it.isOf(own -> failures(own) > MAX_FAILURES))));
     }
 
     private long failures(Primitive resource) {
-        return situation.inventory().nodes().stream()
+        return situation.nodes().stream()
                 .filter(situation::hasFailCounts)
                 .mapToLong(node -> situation.ownFailCount(resource, node))
                 .sum();

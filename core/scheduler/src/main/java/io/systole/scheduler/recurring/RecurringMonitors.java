@@ -170,7 +170,7 @@ public final class RecurringMonitors {
     /// cancellation does not delete that entry, so every plan would cancel the operation again. Always false under the
     /// policy `pacemaker`.
     private boolean isOnlyFailure(Primitive resource, OperationDefinition operation, Node node) {
-        return situation.inventory().policy().has(Behavior.RETRY_FAILED_MONITOR)
+        return situation.follows(Behavior.RETRY_FAILED_MONITOR)
                 && !assignment.isManaged(resource)
                 && situation.histories(resource).stream()
                         .filter(it -> it.node() == node)
@@ -182,14 +182,13 @@ public final class RecurringMonitors {
     /// Whether the resource is unmanaged, and its repeated monitors have failed. They all run on, although the history has
     /// only the last failure. A new start of one would be taken for a new alarm.
     private boolean hasConfirmedFailure(Primitive resource, Node node) {
-        return situation.inventory().policy().has(Behavior.RETRY_FAILED_MONITOR)
+        return situation.follows(Behavior.RETRY_FAILED_MONITOR)
                 && !assignment.isManaged(resource)
                 && situation.histories(resource).stream()
                         .filter(it -> it.node() == node)
                         .flatMap(it ->
                                 it.entries().reversed().stream()
-                                        .filter(entry ->
-                                                entry.interval().isRecurring() || !entry.isProbe())
+                                        .filter(entry -> entry.isRecurring() || !entry.isProbe())
                                         .limit(1))
                         .anyMatch(it ->
                                 it.isLastFailure()
@@ -220,7 +219,7 @@ public final class RecurringMonitors {
         Interval interval = operation.interval();
         Optional<Node> assigned = assignment.node(resource);
         Role nextRole = assignment.effectiveNextRole(resource);
-        for (Node node : situation.inventory().nodes()) {
+        for (Node node : situation.nodes()) {
             var existing = existingAction(resource, operation, node);
             if (assigned.filter(node::equals).isPresent()) {
                 if (existing.isEmpty()) continue;

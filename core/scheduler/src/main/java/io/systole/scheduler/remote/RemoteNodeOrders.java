@@ -50,9 +50,9 @@ public final class RemoteNodeOrders {
     public static void fenceUnreachable(Planning planning) {
         var situation = planning.situation();
         var assignment = planning.assignment();
-        if (!situation.inventory().options().startupProbes()) return;
+        if (!situation.options().startupProbes()) return;
         var lost = new ArrayList<RecoveryNeed.FencingWanted>();
-        for (Node node : situation.inventory().nodes()) {
+        for (Node node : situation.nodes()) {
             boolean remote = node.kind() == Node.Kind.REMOTE && node.connection().isPresent();
             if (remote
                     && !assignment.of(node).online()
@@ -140,15 +140,13 @@ public final class RemoteNodeOrders {
 
     /// Whether the guest node is connected. Only `continuity` then probes the node before its connection stops.
     private boolean isOpenUnderContinuity(Primitive connection) {
-        return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
-                && situation.of(connection).isActive();
+        return situation.follows(Behavior.KEEP_GUEST_NODES) && situation.of(connection).isActive();
     }
 
     /// Whether the connection is closed while the resources inside keep running, as after an aborted migration. That
     /// happens only under `continuity`.
     private boolean isClosedUnderContinuity(Primitive connection) {
-        return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
-                && !situation.of(connection).isActive();
+        return situation.follows(Behavior.KEEP_GUEST_NODES) && !situation.of(connection).isActive();
     }
 
     /// Orders the action after the connection is opened again or, if it won't be, requests the guest's fencing.
@@ -234,7 +232,7 @@ public final class RemoteNodeOrders {
     /// that has migrated elsewhere no longer needs the connection. Either way the connection's stop waits for them.
     private void leavingBeforeConnectionEnds(Action action, Primitive connection) {
         OrderFlag flag =
-                situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
+                situation.follows(Behavior.KEEP_GUEST_NODES)
                         ? OrderFlag.LEAVES_FIRST
                         : OrderFlag.PULLS_FIRST;
         beforeConnectionEnds(action, connection, flag);

@@ -83,8 +83,7 @@ public final class AvailableNodes {
     }
 
     public boolean hasRoom(Primitive resource, Node node) {
-        return !situation.inventory().options().countsCapacity()
-                || room(node).suffices(Utilization.neededBy(resource));
+        return !situation.countsCapacity() || room(node).suffices(Utilization.neededBy(resource));
     }
 
     /// Returns the node's free capacity.

@@ -22,7 +22,7 @@ public record RunningResources(Situation situation, Constraints constraints) {
         return isHealthy(resource)
                 && resource.targetRole() != Role.STOPPED
                 && !resource.isRemoved()
-                && !situation.inventory().options().isShutDown();
+                && !situation.options().isShutDown();
     }
 
     /// Whether the resource has not failed, and the cluster may act on it: it is managed, not blocked, and not frozen by a
@@ -44,7 +44,7 @@ public record RunningResources(Situation situation, Constraints constraints) {
     public boolean mustStop(Primitive resource) {
 
         return constraints.lacksTicket(resource)
-                || (!situation.quorate() && situation.inventory().options().stopsWithoutQuorum());
+                || (!situation.quorate() && situation.options().stopsWithoutQuorum());
     }
 
     /// Whether the resource runs in the container of a bundle. It needs no hold, because it stays when the container does.

@@ -130,7 +130,7 @@ public final class OperationDigests {
         if (recorded.isEmpty()) return Comparison.UNKNOWN;
         if (present.full.matches(recorded.get())) return Comparison.SAME;
         // As in Pacemaker, a one-time operation with parameters of its own needs a restart.
-        return !entry.interval().isRecurring() && present.content.hasOwnParameters()
+        return !entry.isRecurring() && present.content.hasOwnParameters()
                 ? Comparison.RESTART
                 : Comparison.DIFFERS;
     }

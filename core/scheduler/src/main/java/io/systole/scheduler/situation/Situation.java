@@ -9,6 +9,7 @@ import io.systole.model.Policy;
 import io.systole.scheduler.alarm.SuspectedCrash;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.ClusterOptions;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
@@ -20,6 +21,7 @@ import io.systole.scheduler.transfer.ShutdownDeadline;
 import io.systole.scheduler.transfer.TransferTimeout;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +31,36 @@ import java.util.Optional;
 public interface Situation {
     /// Returns the inventory, including what is known only from histories: removed resources, and instances beyond the maximum.
     Inventory inventory();
+
+    default List<Node> nodes() {
+        return inventory().nodes();
+    }
+
+    default List<Primitive> primitives() {
+        return inventory().primitives();
+    }
+
+    default ClusterOptions options() {
+        return inventory().options();
+    }
+
+    default boolean countsCapacity() {
+        return options().countsCapacity();
+    }
+
+    /// Whether the policy has the behavior.
+    default boolean follows(Behavior behavior) {
+        return inventory().policy().has(behavior);
+    }
+
+    default boolean isActiveOn(Resource resource, Node node) {
+        return of(resource).active().contains(node);
+    }
+
+    /// Whether both are active on some node.
+    default boolean shareNode(Resource one, Resource other) {
+        return !Collections.disjoint(of(one).active(), of(other).active());
+    }
 
     /// Whether the partition has quorum.
     boolean quorate();

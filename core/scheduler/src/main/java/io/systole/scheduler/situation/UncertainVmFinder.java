@@ -110,7 +110,7 @@ public final class UncertainVmFinder {
             if (entry.route().isPresent())
                 return entry.route()
                         .map(it ->
-                                entry.task().equals(Task.MIGRATE_TO)
+                                entry.is(Task.MIGRATE_TO)
                                         ? new BlockedMigration(it.source(), it.target())
                                         : new BlockedMigration(it.target(), it.source()));
         return Optional.empty();
@@ -122,7 +122,7 @@ public final class UncertainVmFinder {
                 situation.failedOperations().stream()
                         .filter(it -> it.resource() == resource && it.node() == state.target())
                         .map(FailedOperation::entry)
-                        .filter(it -> it.task().equals(Task.MIGRATE_FROM))
+                        .filter(it -> it.is(Task.MIGRATE_FROM))
                         .findFirst()
                         .map(UncertainVmFinder::failureMessage);
         String repair =
@@ -149,7 +149,7 @@ public final class UncertainVmFinder {
         for (FailedOperation failed : situation.failedOperations()) {
             var entry = failed.entry();
             if (failed.resource() != resource) continue;
-            if (!entry.task().equals(Task.MIGRATE_TO) || !entry.hasTimedOut()) continue;
+            if (!entry.is(Task.MIGRATE_TO) || !entry.hasTimedOut()) continue;
             var mode = TransferMode.of(inventory.parameters(resource, Optional.of(failed.node())));
             var target = entry.route().flatMap(route -> inventory.node(route.target().value()));
             if (mode.outlivesAgent() && target.isPresent())

@@ -84,7 +84,7 @@ final class FailureExpiry {
     /// not expire, because the node may be reconnected only after the fencing.
     private boolean awaitsFencing(Primitive connection, HistoryEntry entry) {
         if (!builder.inventoryBuilder.options().fencingEnabled()) return false;
-        if (!entry.task().equals(Task.MONITOR) || !entry.interval().isRecurring()) return false;
+        if (!entry.is(Task.MONITOR) || !entry.isRecurring()) return false;
         return connection.remoteNode().filter(node -> !builder.of(node).fenced).isPresent();
     }
 
@@ -94,7 +94,7 @@ final class FailureExpiry {
         // so it never matches, and a failure that is to stay as an alert
         // (`on-migration-check-fail=alert`) would be cleared at once.
         if (!entry.isLastFailure() || isAlertOnlyArrivalMonitor(resource, entry)) return false;
-        if (!entry.task().equals(Task.START) && !entry.task().equals(Task.MONITOR)) return false;
+        if (!entry.is(Task.START) && !entry.is(Task.MONITOR)) return false;
         if (isOnlySignOfAbsence(resource, node, entry)) return false;
         // The parameters of a bundle's connection may include the address of its container's host,
         // so they can be compared only after placement.

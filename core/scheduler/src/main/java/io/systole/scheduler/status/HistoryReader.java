@@ -169,8 +169,7 @@ final class HistoryReader {
     /// Whether the resource needs a probe because only its monitors are on record. That is so if a failed monitor has ended just
     /// after a clean-up. A later change of the parameters would go unnoticed.
     private static boolean lacksParameters(Primitive resource, ResourceHistory history) {
-        return resource.isUnique()
-                && history.entries().stream().allMatch(it -> it.interval().isRecurring());
+        return resource.isUnique() && history.entries().stream().allMatch(it -> it.isRecurring());
     }
 
     /// Records what a change of parameters has led to: a probe may have missed the resource, the change was kept without a
@@ -282,14 +281,14 @@ final class HistoryReader {
                 && history.sinceStart().stream()
                         .anyMatch(it ->
                                 it.isLastFailure()
-                                        && it.interval().isRecurring()
+                                        && it.isRecurring()
                                         && !history.rescheduled().contains(it));
     }
 
     /// Records that the recurring operations since the last start are still active on the node.
     private void noteRecurring(OperationHistory history) {
         for (HistoryEntry entry : history.sinceStart()) {
-            if (!entry.interval().isRecurring()
+            if (!entry.isRecurring()
                     || isCancelledByMigration(entry, history)
                     || isFromFormerStay(entry, history)) continue;
             if (entry.isPending() && !hasFailedMonitorSinceStart(history)) continue;
@@ -324,7 +323,7 @@ final class HistoryReader {
     private boolean isCancelledByMigration(HistoryEntry monitor, OperationHistory history) {
         return builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && history.sinceStart().stream()
-                        .filter(it -> it.task().equals(Task.MIGRATE_TO) && it.isCompleted())
+                        .filter(it -> it.is(Task.MIGRATE_TO) && it.isCompleted())
                         .anyMatch(it -> HistoryOrder.isNewer(it, monitor));
     }
 }

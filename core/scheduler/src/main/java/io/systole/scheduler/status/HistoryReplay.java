@@ -126,8 +126,8 @@ final class HistoryReplay {
     private boolean isUnanswered(HistoryEntry entry) {
         return builder.inventoryBuilder.policy().has(Behavior.RETRY_FAILED_MONITOR)
                 && entry.status() == ExecutionStatus.NOT_CONNECTED.code()
-                && entry.task().equals(Task.MONITOR)
-                && entry.interval().isRecurring()
+                && entry.is(Task.MONITOR)
+                && entry.isRecurring()
                 && node.isClean()
                 && !node.node.isPacemakerRemote();
     }
@@ -135,8 +135,8 @@ final class HistoryReplay {
     /// Notes an entry without deriving a role from it: after an uncertain migration only probes show where the resource runs. If
     /// the resource has left this node or migrated to it, earlier failures on the node no longer count.
     private void noteWithoutEvaluation(HistoryEntry entry) {
-        boolean left = entry.task().equals(Task.MIGRATE_TO) && entry.exitCode() == ExitCode.OK;
-        if (left || entry.task().equals(Task.MIGRATE_FROM)) forgetFailure();
+        boolean left = entry.is(Task.MIGRATE_TO) && entry.exitCode() == ExitCode.OK;
+        if (left || entry.is(Task.MIGRATE_FROM)) forgetFailure();
         boolean failed = !entry.isPending() && entry.exitCode() != ExitCode.OK;
         if (failed) builder.recordFailure(resource, node, entry, /* masked= */ false);
     }
@@ -184,8 +184,7 @@ final class HistoryReplay {
     /// Blocks the resource if the agent has refused a stop and the node can't be fenced, because nothing else can end the
     /// resource.
     private void blockIfUnrecoverable(HistoryEntry entry) {
-        if (entry.task().equals(Task.STOP) && !requests.fencing().isPossible(node.node))
-            activity.block();
+        if (entry.is(Task.STOP) && !requests.fencing().isPossible(node.node)) activity.block();
     }
 
     /// Handles an entry whose failure has expired. An expired masked probe makes the state unknown, so that the node is
@@ -199,7 +198,7 @@ final class HistoryReplay {
             return true;
         }
         if (result.exitCode() == entry.expectedExitCode()) return false;
-        if (!entry.interval().isRecurring()) return true;
+        if (!entry.isRecurring()) return true;
         if (!node.isClean()) return false;
         rescheduled.add(entry);
         return true;
@@ -264,11 +263,11 @@ final class HistoryReplay {
         // ends.
         boolean isGivenUp =
                 builder.inventoryBuilder.options().isShutDown()
-                        && (entry.task().equals(Task.STOP) || entry.task().equals(Task.DEMOTE));
+                        && (entry.is(Task.STOP) || entry.is(Task.DEMOTE));
         boolean ignored =
                 isGivenUp
                         || onFail == OnFail.IGNORE
-                        || (onFail == OnFail.RESTART_CONTAINER && entry.task().equals(Task.STOP));
+                        || (onFail == OnFail.RESTART_CONTAINER && entry.is(Task.STOP));
         if (ignored) {
             applyExitCode(entry, entry.expectedExitCode(), /* masked= */ false);
             activity.failureIgnored = true;
@@ -322,7 +321,7 @@ final class HistoryReplay {
 
     private static boolean isSameOperation(HistoryEntry failure, HistoryEntry pending) {
         return pending.attribute("interval").isPresent()
-                && failure.task().equals(pending.task())
+                && failure.is(pending.task())
                 && failure.interval().equals(pending.interval());
     }
 

@@ -37,7 +37,7 @@ final class Incompatibilities {
         for (Node host : inventory.nodes())
             for (OperationHistory history : builder.of(host).histories)
                 for (HistoryEntry entry : history.entries()) {
-                    if (!entry.task().equals(Task.START)
+                    if (!entry.is(Task.START)
                             || !entry.succeeded()
                             || !history.resource().isMigratable()) continue;
                     Instant booted = Instant.ofEpochSecond(entry.end());

@@ -173,9 +173,7 @@ final class MigrationReader {
     /// node has a single monitor entry.
     private boolean foundStoppedSince(String host, HistoryEntry entry) {
         var monitors =
-                status.entries(host, name()).stream()
-                        .filter(it -> it.task().equals(Task.MONITOR))
-                        .toList();
+                status.entries(host, name()).stream().filter(it -> it.is(Task.MONITOR)).toList();
         return monitors.size() == 1
                 && monitors.getFirst().exitCode() == ExitCode.NOT_RUNNING
                 && monitors.getFirst().status() == ExecutionStatus.DONE.code()

@@ -103,7 +103,7 @@ record OperationResult(
             }
             case ExitCode.NOT_CONFIGURED -> result.withStatus(ExecutionStatus.FATAL_ERROR);
             case ExitCode.UNIMPLEMENTED ->
-                    entry.interval().isRecurring()
+                    entry.isRecurring()
                             ? result.withStatus(ExecutionStatus.UNSUPPORTED)
                             : result.asDenied();
             case ExitCode.NOT_INSTALLED,

@@ -141,9 +141,7 @@ final class ProbedMigrations {
         var relevant = new ArrayList<HistoryEntry>(entries.size());
         for (HistoryEntry entry : entries) {
             boolean isForgotten =
-                    entry.interval().isRecurring()
-                            && entry.isPending()
-                            && entry.lastChange() < stoppedAt;
+                    entry.isRecurring() && entry.isPending() && entry.lastChange() < stoppedAt;
             if (!isForgotten) relevant.add(entry);
         }
         return relevant;
@@ -155,9 +153,9 @@ final class ProbedMigrations {
     }
 
     private static boolean saysStopped(HistoryEntry entry) {
-        return entry.task().equals(Task.STOP)
+        return entry.is(Task.STOP)
                 ? entry.succeeded()
-                : entry.task().equals(Task.MONITOR) && entry.exitCode() == ExitCode.NOT_RUNNING;
+                : entry.is(Task.MONITOR) && entry.exitCode() == ExitCode.NOT_RUNNING;
     }
 
     /// Whether the entry is evaluated here, and not by the replay of the history. That holds for a migration's entry that
@@ -174,7 +172,7 @@ final class ProbedMigrations {
     /// entry, and a rewrite of the history drops it.
     boolean cancelsFailures(HistoryEntry entry) {
         return isEnabled
-                && (entry.isProbe() || entry.task().equals(Task.MIGRATE_TO))
+                && (entry.isProbe() || entry.is(Task.MIGRATE_TO))
                 && entry.exitCode() == ExitCode.OK;
     }
 
@@ -228,7 +226,7 @@ final class ProbedMigrations {
                         HistoryOrder.sorted(
                                 status.entries(node.name().value(), builder.of(resource).name())));
         return !entries.isEmpty()
-                && entries.getLast().interval().isRecurring()
+                && entries.getLast().isRecurring()
                 && entries.getLast().exitCode() == ExitCode.NOT_RUNNING;
     }
 

@@ -46,17 +46,15 @@ final class ServiceHealthBuilder {
     void read(NodeName host, List<HistoryEntry> entries, Element document) {
         @Nullable HistoryEntry latest = null;
         for (HistoryEntry entry : entries) {
-            if (entry.interval().isRecurring()) continue;
-            if (entry.task().equals(Task.MIGRATE_TO)
+            if (entry.isRecurring()) continue;
+            if (entry.is(Task.MIGRATE_TO)
                     && entry.succeeded()
                     && entries.stream()
-                            .anyMatch(it ->
-                                    it.task().equals(Task.MIGRATE_FROM)
-                                            && it.callId() > entry.callId()))
+                            .anyMatch(
+                                    it -> it.is(Task.MIGRATE_FROM) && it.callId() > entry.callId()))
                 leftBeforeReturn.put(host, entry.began());
             if (latest == null || entry.callId() > latest.callId()) latest = entry;
-            if (entry.task().equals(Task.START)
-                    || (entry.succeeded() && ArrivalMonitor.isResult(entry)))
+            if (entry.is(Task.START) || (entry.succeeded() && ArrivalMonitor.isResult(entry)))
                 lastStartOrPass = Math.max(lastStartOrPass, entry.lastChange());
         }
         if (latest == null || !ArrivalMonitor.isResult(latest)) return;

@@ -30,9 +30,7 @@ record StorageHistories(Policy policy, List<StorageOutage> outages) {
                 ? outages.stream()
                         .anyMatch(it -> it.isOf(resource) && it.silent().contains(node.name()))
                 : later.stream()
-                        .allMatch(it ->
-                                it.interval().isRecurring()
-                                        && it.expectedExitCode() == ExitCode.OK);
+                        .allMatch(it -> it.isRecurring() && it.expectedExitCode() == ExitCode.OK);
     }
 
     /// Returns the monitors of healthy storage that are started again, because another host gets no answer.
@@ -40,7 +38,7 @@ record StorageHistories(Policy policy, List<StorageOutage> outages) {
         for (StorageOutage it : outages)
             if (it.isOf(resource) && it.stage() == StorageOutage.Stage.ASKING)
                 return entries.stream()
-                        .filter(entry -> entry.interval().isRecurring() && !entry.isLastFailure())
+                        .filter(entry -> entry.isRecurring() && !entry.isLastFailure())
                         .toList();
         return List.of();
     }

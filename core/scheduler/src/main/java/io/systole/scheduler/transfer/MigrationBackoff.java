@@ -166,7 +166,7 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
     private Optional<HistoryEntry> lastStart(String name) {
         return status.nodes().stream()
                 .flatMap(host -> status.entries(host, name).stream())
-                .filter(it -> it.task().equals(Task.START) && it.succeeded())
+                .filter(it -> it.is(Task.START) && it.succeeded())
                 .max(Comparator.comparingLong(HistoryEntry::lastChange));
     }
 }

@@ -96,9 +96,9 @@ public final class PlanVerifier {
         return situation.histories(copy.resource).stream()
                 .filter(it -> it.node() == copy.node)
                 .flatMap(it -> it.entries().reversed().stream())
-                .filter(it -> !it.task().equals(Task.NOTIFY))
+                .filter(it -> !it.is(Task.NOTIFY))
                 .findFirst()
-                .filter(it -> it.task().equals(comingUp) && it.hasFailed())
+                .filter(it -> it.is(comingUp) && it.hasFailed())
                 .isPresent();
     }
 
@@ -107,7 +107,7 @@ public final class PlanVerifier {
     private boolean mustStop(Copy copy) {
         boolean lacksQuorum =
                 !situation.quorate()
-                        && switch (situation.inventory().options().noQuorum()) {
+                        && switch (situation.options().noQuorum()) {
                             case STOP, DEMOTE, FENCE -> true;
                             case FREEZE, IGNORE -> false;
                         };
@@ -311,7 +311,7 @@ public final class PlanVerifier {
                 || order.precedes(copies.fencing(copy.node), step)) return true;
         var node = situation.of(copy.node);
         boolean needsFencing =
-                situation.inventory().options().fencingEnabled()
+                situation.options().fencingEnabled()
                         && copy.resource.options().requires().needsFencing();
         boolean mustBeFencedFirst = node.unclean() && needsFencing;
         return !node.isClean() && !mustBeFencedFirst;

@@ -53,7 +53,7 @@ final class ReportedGuests {
     private static Map<String, List<Node>> read(Situation situation) {
         var guests = new HashMap<String, List<Node>>();
         OperationHistories histories = null;
-        for (Node host : situation.inventory().nodes()) {
+        for (Node host : situation.nodes()) {
             if (!situation.of(host).isClean()) continue;
             for (HostFact fact :
                     host.attribute(HostFact.ATTRIBUTE).map(HostFact::parse).orElse(List.of())) {

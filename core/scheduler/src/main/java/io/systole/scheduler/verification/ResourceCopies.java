@@ -75,8 +75,8 @@ final class ResourceCopies {
     private final Map<String, Step> fencing = new HashMap<>();
 
     ResourceCopies(Situation situation, TransitionGraph graph) {
-        for (Node node : situation.inventory().nodes()) nodes.put(node.name().value(), node);
-        for (Primitive primitive : situation.inventory().primitives()) {
+        for (Node node : situation.nodes()) nodes.put(node.name().value(), node);
+        for (Primitive primitive : situation.primitives()) {
             resources.putIfAbsent(name(primitive), primitive);
             var activity = situation.of(primitive);
             for (Node node : activity.active()) obtainCopy(primitive, node, activity.role());

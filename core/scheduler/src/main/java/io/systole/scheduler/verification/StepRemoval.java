@@ -132,7 +132,7 @@ final class StepRemoval {
     private boolean replacesLoss(Primitive resource) {
         boolean wasStoppedAfterFailure =
                 !situation.of(resource).isActive()
-                        && situation.inventory().nodes().stream()
+                        && situation.nodes().stream()
                                 .anyMatch(node -> situation.ownFailCount(resource, node) > 0);
         return wasStoppedAfterFailure
                 || copies.of(Requirements.idOf(resource)).stream()
