@@ -2,8 +2,10 @@ package io.systole.scheduler;
 
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
+import io.systole.scheduler.candidate.FormerPlacement;
 import io.systole.scheduler.candidate.PacemakerPlacement;
 import io.systole.scheduler.candidate.RoomCandidates;
+import io.systole.scheduler.candidate.Switchover;
 import io.systole.scheduler.candidate.TargetRotation;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.hold.HoldPlanner;
@@ -17,6 +19,7 @@ import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.recovery.AwaitedJobs;
 import io.systole.scheduler.recovery.PostponedMigrations;
+import io.systole.scheduler.replanning.PlanReview;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,7 +40,7 @@ import java.util.stream.Stream;
 /// may be avoidable, these alternatives are tried in turn ("room" is free capacity on a node):
 ///
 /// 1. No running service loses its room to another resource.
-/// 2. VMs that are down return to their [former hosts][RoomCandidates#withFormerHosts], an instance is promoted where they have room, or other VMs migrate to make room.
+/// 2. VMs that are down return to their former hosts ([FormerPlacement]), an instance is promoted where they have room, or other VMs migrate to make room.
 /// 3. The moves that were skipped as mere preferences are made.
 /// 4. Less important resources give up their room, or the promoted instance that they use.
 /// 5. Resources are placed as Pacemaker would place them ([PacemakerPlacement]).
@@ -148,46 +151,45 @@ final class ReplanningLoop {
     /// Plans the first candidate from these holds, then the alternatives, and returns the cheapest.
     private Result cheapestFrom(Holds initial) {
         CandidatePlan first = planning.apply(initial);
-        var room = new RoomCandidates(holdPlanner);
         Result plain = planCandidate(first);
         // An alternative would find room for what is meant to be down.
         if (first.analysis().situation().options().stopAll()) return plain;
         // Keeping all in place may pay only once room has been found for those that it leaves down.
         Result best =
-                alternative(plain, room::withRoomKept)
-                        .map(kept -> withRoomFound(kept, room))
+                alternative(plain, RoomCandidates::withRoomKept)
+                        .map(this::withRoomFound)
                         .filter(it -> it.plan().cost().isLowerThan(plain.plan().cost()))
-                        .orElseGet(() -> withRoomFound(plain, room));
+                        .orElseGet(() -> withRoomFound(plain));
         best = withPacemakersPlacement(best, first);
-        Result freed = withUnusedRoomFreed(best, room);
+        Result freed = withUnusedRoomFreed(best);
         // An alternative may have given the unused room to a less important resource.
         return best.equals(plain) || freed.plan().cost().avoidableLosses().isEmpty()
                 ? freed
-                : freed.orCheaper(withUnusedRoomFreed(plain, room));
+                : freed.orCheaper(withUnusedRoomFreed(plain));
     }
 
-    private Result withRoomFound(Result first, RoomCandidates room) {
-        Result best = tryAlternative(first, room::withFormerHosts);
-        best = tryAlternative(best, room::withPromotionNearRoom);
-        best = withSkippedMoves(tryAlternative(best, room::withRoomForStopped));
-        return tryAlternative(withOthersDisplaced(best, room), room::withSwitchover);
+    private Result withRoomFound(Result first) {
+        Result best = tryAlternative(first, FormerPlacement::holds);
+        best = tryAlternative(best, RoomCandidates::withPromotionNearRoom);
+        best = withSkippedMoves(tryAlternative(best, RoomCandidates::withRoomForStopped));
+        return tryAlternative(withOthersDisplaced(best), Switchover::holds);
     }
 
     /// Takes the room from the resources that can't start. That may pay only once they have displaced others, because their
     /// dependencies get the room first.
-    private Result withUnusedRoomFreed(Result best, RoomCandidates room) {
-        return alternative(best, room::withUnusedRoomFreed)
-                .map(freed -> best.orCheaper(freed).orCheaper(withOthersDisplaced(freed, room)))
+    private Result withUnusedRoomFreed(Result best) {
+        return alternative(best, RoomCandidates::withUnusedRoomFreed)
+                .map(freed -> best.orCheaper(freed).orCheaper(withOthersDisplaced(freed)))
                 .orElse(best);
     }
 
     /// Finds room for the greatest losses together if all of them can then start, and else for one after another.
-    private Result withOthersDisplaced(Result bestSoFar, RoomCandidates room) {
+    private Result withOthersDisplaced(Result bestSoFar) {
         Result best = bestSoFar;
         List<Primitive> greatest = best.plan().cost().greatestAvoidableLosses();
         if (greatest.size() > 1 && greatest.size() <= MAX_DISPLACED_TOGETHER)
             best =
-                    alternative(best, it -> room.withOthersDisplaced(it, greatest))
+                    alternative(best, it -> RoomCandidates.withOthersDisplaced(it, greatest))
                             .filter(it -> greatest.stream().allMatch(it.plan().feasible()::starts))
                             .map(best::orCheaper)
                             .orElse(best);
@@ -199,7 +201,7 @@ final class ReplanningLoop {
                             .findFirst();
             if (next.isEmpty()) break;
             tried.add(next.get());
-            Holds holds = room.withOthersDisplaced(best.plan().analysis(), List.of(next.get()));
+            Holds holds = RoomCandidates.withOthersDisplaced(review(best), List.of(next.get()));
             if (holds.equals(best.plan().holds())) continue;
             best = best.orCheaper(planCandidate(holds));
             planned++;
@@ -281,14 +283,18 @@ final class ReplanningLoop {
         return best;
     }
 
-    private Result tryAlternative(Result best, Function<ImpactAnalysis, Holds> candidate) {
+    private PlanReview review(Result result) {
+        return holdPlanner.review(result.plan().analysis());
+    }
+
+    private Result tryAlternative(Result best, Function<PlanReview, Holds> candidate) {
         return alternative(best, candidate).map(best::orCheaper).orElse(best);
     }
 
     /// Plans a candidate from the holds that `candidate` proposes, if they are new and the best plan has an avoidable loss.
-    private Optional<Result> alternative(Result best, Function<ImpactAnalysis, Holds> candidate) {
+    private Optional<Result> alternative(Result best, Function<PlanReview, Holds> candidate) {
         if (best.plan().cost().avoidableLosses().isEmpty()) return Optional.empty();
-        return Optional.of(candidate.apply(best.plan().analysis()))
+        return Optional.of(candidate.apply(review(best)))
                 .filter(it -> !it.equals(best.plan().holds()))
                 .map(this::planCandidate);
     }

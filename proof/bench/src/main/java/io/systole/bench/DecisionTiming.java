@@ -9,15 +9,22 @@ import io.systole.model.Task;
 import io.systole.scheduler.LiveScheduler;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/// Times the daemon's decisions under `continuity`, without reading the CIB: `DecisionTiming HOSTS VMS SECONDS`. It prints the median
-/// of each in milliseconds. The cases take turns, and half of the time is for warming up.
+/// Times the daemon's decisions under `continuity`, without reading the CIB: `DecisionTiming HOSTS VMS SECONDS [FORMER]`. It prints the
+/// median of each in milliseconds. The cases take turns, and half of the time is for warming up. `FORMER` is a directory with the jars of an
+/// earlier build, whose decisions are timed in the same turns.
 ///
 /// - `drain`: the generated cluster, in which one host is drained.
 /// - `loss`: all hosts are full of independent VMs that can't migrate, and the first is lost. Its VMs stay down.
@@ -33,36 +40,65 @@ public final class DecisionTiming {
         this.important = vmsOn("1").limit(important).toList();
     }
 
-    public static void main(String[] arguments) throws IOException {
-        if (arguments.length != 3) {
-            System.err.println("usage: DecisionTiming HOSTS VMS SECONDS");
+    public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+        if (arguments.length < 3 || arguments.length > 4) {
+            System.err.println("usage: DecisionTiming HOSTS VMS SECONDS [FORMER]");
             System.exit(64);
         }
-        var text = new StringWriter();
-        var shape = ClusterShape.of(Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]));
-        CibWriter.write(GeneratedCib.of(shape), text);
-        Cib drained = new BenchmarkRun(text.toString().getBytes(StandardCharsets.UTF_8)).read();
-        var cases = new LinkedHashMap<String, Cib>();
-        cases.put("drain", drained);
-        cases.put("loss", new DecisionTiming(drained.root(), 0).full());
-        cases.put("room", new DecisionTiming(drained.root(), IMPORTANT).full());
+        int hosts = Integer.parseInt(arguments[0]);
+        int vms = Integer.parseInt(arguments[1]);
+        var cases = new TreeMap<>(cases(hosts, vms));
+        if (arguments.length == 4)
+            formerCases(Path.of(arguments[3]), hosts, vms)
+                    .forEach((name, it) -> cases.put(name + ", former", (LongSupplier) it));
         long half = Long.parseLong(arguments[2]) * 500_000_000L;
         time(cases, half);
         time(cases, half)
                 .forEach((name, nanos) ->
                         System.out.printf(
-                                "%-5s %7.1f ms, %d starts%n",
+                                "%-13s %7.1f ms, %d starts%n",
                                 name,
                                 nanos.stream().sorted().toList().get(nanos.size() / 2) / 1e6,
-                                decide(cases.getOrDefault(name, drained))));
+                                cases.getOrDefault(name, () -> 0).getAsLong()));
     }
 
-    private static Map<String, List<Long>> time(Map<String, Cib> cases, long nanos) {
+    /// Returns the decisions by name. It is public for the call across class loaders.
+    public static Map<String, LongSupplier> cases(int hosts, int vms) throws IOException {
+        var text = new StringWriter();
+        CibWriter.write(GeneratedCib.of(ClusterShape.of(hosts, vms)), text);
+        Cib drain = new BenchmarkRun(text.toString().getBytes(StandardCharsets.UTF_8)).read();
+        Cib loss = new DecisionTiming(drain.root(), 0).full();
+        Cib room = new DecisionTiming(drain.root(), IMPORTANT).full();
+        return Map.of(
+                "drain",
+                () -> decide(drain),
+                "loss",
+                () -> decide(loss),
+                "room",
+                () -> decide(room));
+    }
+
+    /// Loads this class a second time, with the product from the jars.
+    private static Map<?, ?> formerCases(Path jars, int hosts, int vms)
+            throws IOException, ReflectiveOperationException {
+        var path = new ArrayList<URL>();
+        path.add(DecisionTiming.class.getProtectionDomain().getCodeSource().getLocation());
+        try (var files = Files.newDirectoryStream(jars, "*.jar")) {
+            for (Path jar : files) path.add(jar.toUri().toURL());
+        }
+        return (Map<?, ?>)
+                new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())
+                        .loadClass(DecisionTiming.class.getName())
+                        .getMethod("cases", int.class, int.class)
+                        .invoke(null, hosts, vms);
+    }
+
+    private static Map<String, List<Long>> time(Map<String, LongSupplier> cases, long nanos) {
         var times = new LinkedHashMap<String, List<Long>>();
         for (long end = System.nanoTime() + nanos; System.nanoTime() < end; )
-            cases.forEach((name, cib) -> {
+            cases.forEach((name, decision) -> {
                 long start = System.nanoTime();
-                decide(cib);
+                decision.getAsLong();
                 times.computeIfAbsent(name, _ -> new ArrayList<>()).add(System.nanoTime() - start);
             });
         return times;

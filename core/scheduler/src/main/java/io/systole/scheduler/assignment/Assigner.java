@@ -73,7 +73,7 @@ public final class Assigner {
             for (Node node : activity.active())
                 if (context.situation.currentNode(resource).orElseThrow() == node)
                     context.builder.reserve(resource, node);
-                else context.builder.loads().reserve(node, context.builder.need(resource));
+                else context.builder.loads().reserve(node, resource.need());
     }
 
     /// Places the connections to remote nodes. A connection whose migration is half done prefers the target of that

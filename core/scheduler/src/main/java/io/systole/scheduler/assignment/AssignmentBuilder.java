@@ -12,6 +12,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Requires;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.FixedPlacement;
@@ -23,7 +24,6 @@ import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.placement.ScoreLine;
 import io.systole.scheduler.placement.ScoreTables;
 import io.systole.scheduler.placement.SkippedMove;
-import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.placement.UtilizationLine;
 import io.systole.scheduler.promotion.PromotionBuilder;
 import io.systole.scheduler.situation.NodeCondition;
@@ -68,9 +68,6 @@ final class AssignmentBuilder implements PromotionBuilder {
     private final Role[] nextRoles;
     private final int[] priorities;
 
-    /// A cache of the capacity that each primitive needs.
-    private final @Nullable Utilization[] needs;
-
     /// The children of each resource. The promotion stage sorts the instances of a promotable clone ([#reorder]).
     private final List<List<Resource>> children = new ArrayList<>();
 
@@ -97,7 +94,6 @@ final class AssignmentBuilder implements PromotionBuilder {
         currentRoles = new Role[count];
         nextRoles = new Role[count];
         priorities = new int[count];
-        needs = new Utilization[count];
         for (Resource resource : inventory.all()) {
             int index = resource.index();
             var activity = situation.of(resource);
@@ -232,14 +228,14 @@ final class AssignmentBuilder implements PromotionBuilder {
     void reserve(Primitive resource, Node node) {
         if (!isUnassigned(resource)) return;
         reservations[resource.index()] = node;
-        loads.reserve(node, need(resource));
+        loads.reserve(node, resource.need());
     }
 
     private void endReservation(Primitive resource) {
         Node reserved = reservations[resource.index()];
         if (reserved == null) return;
         reservations[resource.index()] = null;
-        loads.release(reserved, need(resource));
+        loads.release(reserved, resource.need());
     }
 
     @Override
@@ -279,15 +275,6 @@ final class AssignmentBuilder implements PromotionBuilder {
 
     Utilization free(Node node) {
         return loads.free(node);
-    }
-
-    /// The capacity that a primitive needs.
-    Utilization need(Primitive resource) {
-        var known = needs[resource.index()];
-        if (known != null) return known;
-        var read = Utilization.read(resource.utilization());
-        needs[resource.index()] = read;
-        return read;
     }
 
     boolean isInAssignment(Resource resource) {
@@ -385,7 +372,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         markAssigned(resource);
         nodes[resource.index()] = node;
         scoresWhenPlaced[resource.index()] = score;
-        Utilization need = need(resource);
+        Utilization need = resource.need();
         loads.take(node, need);
         utilizationLines.add(new UtilizationLine.Taken(resource, node, need));
     }
@@ -409,7 +396,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         markUnassigned(resource);
         if (resource instanceof Primitive primitive) {
             endReservation(primitive);
-            node(primitive).ifPresent(node -> loads.giveBack(node, need(primitive)));
+            node(primitive).ifPresent(node -> loads.giveBack(node, primitive.need()));
             nodes[resource.index()] = null;
         } else {
             for (Resource child : resource.children()) unplace(child);

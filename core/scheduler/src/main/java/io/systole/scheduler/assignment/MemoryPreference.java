@@ -1,5 +1,6 @@
 package io.systole.scheduler.assignment;
 
+import io.systole.model.Role;
 import io.systole.scheduler.capacity.Inseparables;
 import io.systole.scheduler.capacity.MemoryPacking;
 import io.systole.scheduler.inventory.Node;
@@ -87,7 +88,8 @@ final class MemoryPreference {
                             hosts,
                             /* canWait= */ !context.situation.isDownOrLosesNode(leader)));
         Node chosen = best;
-        if (!fits(vms, best) && !(canStay && vms.stream().anyMatch(memory::mayOverfill)))
+        if (!fits(vms, best)
+                && !(canStay && (vms.stream().anyMatch(memory::mayOverfill) || mayMakeWay(leader))))
             chosen =
                     bestAmong
                             .apply(it -> hosts.contains(it) && fits(vms, it))
@@ -98,6 +100,17 @@ final class MemoryPreference {
         isAnyOverfilling |= !canStay && !fits(vms, chosen);
         take(vms, chosen);
         return chosen;
+    }
+
+    /// Whether a resource is down that must not run with this one. The move is then held only if it does not help.
+    private boolean mayMakeWay(Primitive leader) {
+        return context.constraints.colocations(leader).stream()
+                .filter(it -> it.score().isMinusInfinity())
+                .flatMap(it -> it.partnerOf(leader).primitives().stream())
+                .anyMatch(it ->
+                        it.isUnique()
+                                && it.targetRole() != Role.STOPPED
+                                && !context.situation.isServing(it));
     }
 
     boolean fits(List<Primitive> vms, Node host) {

@@ -8,10 +8,10 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.placement.SkippedMove;
-import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
@@ -167,17 +167,16 @@ final class PreferenceOnlyMoves {
                         .findFirst();
         if (rival.isPresent() || !context.inventory.options().countsCapacity()) return rival;
         Utilization free = builder.free(node);
-        for (Primitive member : together) free = free.minus(builder.need(member));
+        for (Primitive member : together) free = free.minus(member.need());
         // The resources that run on the node and are not placed yet must fit into the room that
         // would be left. If they don't, the last one that `wouldStay` is returned.
         Optional<Primitive> service = Optional.empty();
         boolean allFit = true;
         for (Primitive resident : situation.runningOn(node)) {
-            if (!builder.isUnassigned(resident) || builder.need(resident).byName().isEmpty())
-                continue;
+            if (!builder.isUnassigned(resident) || resident.need().byName().isEmpty()) continue;
             if (wouldStay(resident, node)) service = Optional.of(resident);
-            allFit &= free.suffices(builder.need(resident));
-            free = free.minus(builder.need(resident));
+            allFit &= free.suffices(resident.need());
+            free = free.minus(resident.need());
         }
         return allFit ? Optional.empty() : service;
     }

@@ -5,6 +5,7 @@ import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.scheduler.capacity.CapacityFilter;
+import io.systole.scheduler.capacity.CapacityNeed;
 import io.systole.scheduler.colocation.ColocatedSet;
 import io.systole.scheduler.colocation.ColocationScores;
 import io.systole.scheduler.colocation.PreferencePropagation.IfNoNodeLeft;
@@ -15,10 +16,10 @@ import io.systole.scheduler.inventory.Collective;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.placement.ScoreLine;
-import io.systole.scheduler.placement.Utilization;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -227,14 +228,14 @@ final class PrimitiveAssigner {
         return !builder.isOutrankedOn(node, primitive)
                 && (!countsRoom()
                         || !builder.isUsable(node)
-                        || builder.free(node).suffices(builder.need(primitive)));
+                        || builder.free(node).suffices(primitive.need()));
     }
 
     private CapacityFilter checkCapacity(Primitive primitive) {
         if (!context.inventory.options().countsCapacity()) return CapacityFilter.NO_LIMIT;
         return CapacityFilter.of(
                 primitive,
-                builder.need(primitive),
+                primitive.need(),
                 needOfAll(primitive),
                 builder::free,
                 builder,
@@ -244,7 +245,7 @@ final class PrimitiveAssigner {
     /// Returns the capacity that the resource needs together with those that must run with it.
     private Utilization needOfAll(Primitive primitive) {
         var together = ColocatedSet.of(primitive, context.partners, builder);
-        return CapacityFilter.need(together, builder::need, builder);
+        return CapacityNeed.of(together, builder);
     }
 
     /// Whether the resource may be placed on the node. As in Pacemaker, a guest node is accepted whatever its state.
@@ -261,7 +262,7 @@ final class PrimitiveAssigner {
                 || !primitive.isUnique()
                 || context.situation.isActiveOn(primitive, best)
                 || fitsBesideResidents(primitive, best)
-                || !needOfAll(primitive).equals(builder.need(primitive))) return best;
+                || !needOfAll(primitive).equals(primitive.need())) return best;
         NodeScores located = builder.initialScores(primitive);
         return bestAmong(
                         primitive,
@@ -276,8 +277,8 @@ final class PrimitiveAssigner {
         Utilization free = builder.free(node);
         for (Primitive resident : context.situation.runningOn(node))
             if (resident != primitive && builder.isUnassigned(resident))
-                free = free.minus(builder.need(resident));
-        return free.suffices(builder.need(primitive));
+                free = free.minus(resident.need());
+        return free.suffices(primitive.need());
     }
 
     /// Returns `best`, or a better choice if `best` is unfit. A host is unfit if it has reported that it can't run the resource,

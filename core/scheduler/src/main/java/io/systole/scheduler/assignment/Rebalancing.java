@@ -7,7 +7,7 @@ import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.placement.Utilization;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.situation.Situation;
 
 /// Decides whether a running resource without stickiness or preferences should move to an equally good node that is

@@ -6,13 +6,13 @@ import io.systole.scheduler.capacity.CapacityLedger;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.need.Need;
 import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
-import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.replanning.AvailableNodes;
 import io.systole.scheduler.replanning.PlanReview;
 import java.util.ArrayList;
@@ -111,13 +111,13 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                 others.addFirst(it);
             else staying.add(it);
         Utilization room = CapacityLedger.free(node, staying);
-        Utilization need = Utilization.neededBy(resource);
+        Utilization need = resource.need();
         if (!room.suffices(need)) return Optional.empty();
         // Among equals, what runs there already keeps its room before what would only come, and
         // the first member of a group before the next.
         others.sort(BY_IMPORTANCE.thenComparing(it -> review.situation().isActiveOn(it, node)));
         for (Primitive other : List.copyOf(others).reversed()) {
-            Utilization left = room.minus(Utilization.neededBy(other));
+            Utilization left = room.minus(other.need());
             if (!left.suffices(need) || followsInGroup(other, others)) continue;
             room = left;
             others.remove(other);
@@ -188,7 +188,10 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
             return sparesDependant
                     ? other.top().priority() == resource.top().priority()
                             && !neededBy(other, review).contains(resource)
-                    : !review.analysis().starts(other);
+                    : !review.analysis().starts(other)
+                            || (resource.isVm()
+                                    && !other.isVm()
+                                    && other.top().priority() == resource.top().priority());
         Node home = review.running().node(other);
         // For a resource that is down, `PostponedMigrations` holds up a drain as a whole.
         return home != node

@@ -4,10 +4,9 @@ import io.systole.model.Behavior;
 import io.systole.model.Policy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.Placements;
-import io.systole.scheduler.placement.Utilization;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,16 +22,6 @@ import java.util.function.Function;
 /// @param recommended the node with the most free capacity, if no node has room for all
 public record CapacityFilter(List<Node> tooSmall, Optional<Node> recommended) {
     public static final CapacityFilter NO_LIMIT = new CapacityFilter(List.of(), Optional.empty());
-
-    /// Returns the capacity that a set of colocated resources still needs. Resources that are placed already don't count.
-    ///
-    /// @param needs returns the utilization of a primitive
-    public static Utilization need(
-            List<Resource> together,
-            Function<Primitive, Utilization> needs,
-            Placements placements) {
-        return CapacityNeed.of(together, placements, needs);
-    }
 
     /// Applies the rule to the nodes that are usable and not banned for the resource.
     ///

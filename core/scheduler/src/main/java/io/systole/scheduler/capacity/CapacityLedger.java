@@ -2,8 +2,8 @@ package io.systole.scheduler.capacity;
 
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.placement.Assignment;
-import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,7 +38,7 @@ public final class CapacityLedger {
     /// Returns what these claims leave of the node's capacity.
     public static Utilization free(Node node, Collection<Primitive> claims) {
         Utilization free = Utilization.read(node.utilization());
-        for (Primitive it : claims) free = free.minus(Utilization.neededBy(it));
+        for (Primitive it : claims) free = free.minus(it.need());
         return free;
     }
 
@@ -60,6 +60,6 @@ public final class CapacityLedger {
         var claims = new LinkedHashSet<>(afterPlan(node));
         if (!claims.addAll(probed.get(node))) return false;
         claims.remove(arriving);
-        return !free(node, claims).suffices(Utilization.neededBy(arriving));
+        return !free(node, claims).suffices(arriving.need());
     }
 }

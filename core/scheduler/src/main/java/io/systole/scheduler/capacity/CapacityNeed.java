@@ -5,35 +5,24 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.placement.Placements;
-import io.systole.scheduler.placement.Utilization;
 import java.util.BitSet;
 import java.util.List;
-import java.util.function.Function;
 
 /// Calculates how much capacity a set of resources that must run together still needs on a node.
-final class CapacityNeed {
+public final class CapacityNeed {
     private final BitSet together = new BitSet();
     private final Placements placements;
-    private final Function<Primitive, Utilization> needs;
 
-    private CapacityNeed(
-            List<Resource> together,
-            Placements placements,
-            Function<Primitive, Utilization> needs) {
+    private CapacityNeed(List<Resource> together, Placements placements) {
         for (Resource resource : together) this.together.set(resource.index());
         this.placements = placements;
-        this.needs = needs;
     }
 
     /// Adds up the needs of the resources that are not placed yet. Those that are placed have taken their capacity already.
-    ///
-    /// @param needs returns the utilization of one primitive
-    static Utilization of(
-            List<Resource> together,
-            Placements placements,
-            Function<Primitive, Utilization> needs) {
-        var need = new CapacityNeed(together, placements, needs);
+    public static Utilization of(List<Resource> together, Placements placements) {
+        var need = new CapacityNeed(together, placements);
         Utilization sum = Utilization.NONE;
         for (Resource resource : together)
             if (placements.isUnassigned(resource)) sum = sum.plus(need.needOf(resource));
@@ -42,7 +31,7 @@ final class CapacityNeed {
 
     private Utilization needOf(Resource resource) {
         return switch (resource) {
-            case Primitive primitive -> needs.apply(primitive);
+            case Primitive primitive -> primitive.need();
             case Group group -> ofGroup(group);
             case Clone clone -> ofClone(clone);
             // Like a clone, a bundle counts one instance. Its container has the utilization.
@@ -59,8 +48,7 @@ final class CapacityNeed {
         Utilization sum = Utilization.NONE;
         boolean countsAllMembers = group.isCollocated() || group.parent().isPresent();
         for (Primitive member : group.members()) {
-            if (placements.isUnassigned(member) && !contains(member))
-                sum = sum.plus(needs.apply(member));
+            if (placements.isUnassigned(member) && !contains(member)) sum = sum.plus(member.need());
             if (!countsAllMembers) break;
         }
         return sum;

@@ -45,4 +45,10 @@ public record Colocation(
                         || (!dependent.includes(resource) && primary.top() == resource.top());
         return isPrimary ? dependent : primary;
     }
+
+    /// Sets of colocations are built in each planning round, and these two parts tell them apart.
+    @Override
+    public int hashCode() {
+        return 31 * dependent.index() + primary.index();
+    }
 }

@@ -3,7 +3,7 @@ package io.systole.scheduler.explain;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.placement.Utilization;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.placement.UtilizationLine;
 import java.util.ArrayList;
 import java.util.List;

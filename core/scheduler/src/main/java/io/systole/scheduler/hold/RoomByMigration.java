@@ -8,7 +8,6 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.FixedPlacement;
-import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.replanning.AvailableNodes;
 import io.systole.scheduler.replanning.PlanRestrictions;
 import io.systole.scheduler.replanning.PlanReview;
@@ -84,9 +83,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
     }
 
     private boolean fitsWithout(Primitive other, Primitive resource, Node target) {
-        return nodes.room(target)
-                .plus(Utilization.neededBy(other))
-                .suffices(Utilization.neededBy(resource));
+        return nodes.room(target).plus(other.need()).suffices(resource.need());
     }
 
     /// Sends `other` to the third node, and the resource to the target. Records both moves in `nodes`, so that later calls
@@ -129,9 +126,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
         var sorted = new ArrayList<>(running);
         sorted.sort(
                 Comparator.comparingInt(it ->
-                        Utilization.neededBy(it).byName().values().stream()
-                                .mapToInt(Integer::intValue)
-                                .sum()));
+                        it.need().byName().values().stream().mapToInt(Integer::intValue).sum()));
         return sorted;
     }
 

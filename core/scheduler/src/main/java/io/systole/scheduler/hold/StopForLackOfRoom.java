@@ -2,13 +2,13 @@ package io.systole.scheduler.hold;
 
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.outage.Justification;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
-import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.replanning.AvailableNodes;
 import io.systole.scheduler.replanning.PlanRestrictions;
 import io.systole.scheduler.replanning.PlanReview;
@@ -100,7 +100,7 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
     }
 
     private SortedMap<String, Integer> missing(Primitive resource, Node node) {
-        Utilization need = Utilization.neededBy(resource);
+        Utilization need = resource.need();
         Utilization room = nodes.room(node);
         var missing = new TreeMap<String, Integer>();
         for (String kind : need.byName().keySet())

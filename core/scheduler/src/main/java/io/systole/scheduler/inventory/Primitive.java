@@ -22,6 +22,7 @@ public final class Primitive extends Resource {
     private final AgentName agent;
     private final boolean migratable;
     private final Map<String, String> utilization;
+    private final Utilization need;
     private final List<Primitive> launched = new ArrayList<>();
     private @Nullable Primitive launcher;
     private @Nullable Node remoteNode;
@@ -39,6 +40,7 @@ public final class Primitive extends Resource {
         this.agent = definition.agent();
         this.migratable = migratable;
         this.utilization = Collections.unmodifiableMap(utilization);
+        this.need = Utilization.read(utilization);
     }
 
     @Override
@@ -79,6 +81,11 @@ public final class Primitive extends Resource {
     /// instead.
     public Map<String, String> utilization() {
         return utilization;
+    }
+
+    /// Returns the [#utilization] as numbers.
+    public Utilization need() {
+        return need;
     }
 
     /// Required memory in MiB according to its utilization; 0 if unknown.

@@ -24,6 +24,7 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.InstanceHandover;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionOrder;
+import io.systole.scheduler.plan.ActionView;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.plan.PlanDraft;
@@ -182,7 +183,7 @@ public final class LifecycleOrders {
     }
 
     private Action createCapacityFreed(Node node) {
-        String name = "load_stopped_" + node.name();
+        String name = ActionView.LOAD_STOPPED + node.name();
         Action freed = draft.clusterAction(name, Optional.of(node));
         freed.setPseudo(true);
         freed.require();

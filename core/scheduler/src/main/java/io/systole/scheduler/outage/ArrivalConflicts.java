@@ -7,7 +7,7 @@ import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.placement.Utilization;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.Deadlock;
 import io.systole.scheduler.plan.PlanPaths;
@@ -94,8 +94,7 @@ public final class ArrivalConflicts {
             if (other == arriving || !later.contains(action)) there.add(other);
         }
         Utilization free = CapacityLedger.free(node, there);
-        for (String name : Utilization.neededBy(arriving).byName().keySet())
-            if (free.of(name) < 0) return true;
+        for (String name : arriving.need().byName().keySet()) if (free.of(name) < 0) return true;
         return false;
     }
 

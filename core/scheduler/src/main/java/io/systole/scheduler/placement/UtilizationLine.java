@@ -2,6 +2,7 @@ package io.systole.scheduler.placement;
 
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.inventory.Utilization;
 
 /// One line of the utilization report: a node's capacity before or after placement, or the share that a resource takes.
 public sealed interface UtilizationLine {

@@ -10,6 +10,9 @@ import java.util.function.Predicate;
 
 /// The queries that an action answers alike in a draft and in a finished plan.
 public sealed interface ActionView permits Action, PlannedAction {
+    /// With a node's name, the key of the pseudo-action that stands for the end of all stops there.
+    String LOAD_STOPPED = "load_stopped_";
+
     boolean is(TaskName task);
 
     long intervalMillis();

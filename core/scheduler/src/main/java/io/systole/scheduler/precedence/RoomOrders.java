@@ -3,6 +3,7 @@ package io.systole.scheduler.precedence;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.ActionView;
 import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
@@ -25,7 +26,7 @@ public record RoomOrders(Situation situation, Predicate<Primitive> isDisplaced) 
         if (claims.isEmpty()) return ordered;
         // Each arrival on a node with a declared capacity waits for that pseudo-action.
         for (PlannedAction freed : plan.chosen())
-            if (freed.key().startsWith("load_stopped_"))
+            if (freed.key().startsWith(ActionView.LOAD_STOPPED))
                 ordered =
                         after(
                                 ordered,
@@ -38,16 +39,12 @@ public record RoomOrders(Situation situation, Predicate<Primitive> isDisplaced) 
 
     /// Whether it is the probe of a resource with a utilization that seems to be down, or is looked for after a failed migration.
     private boolean mayClaimRoom(PlannedAction action) {
-        return isProbe(action)
+        return action.isProbe()
                 && action.primitive()
                         .filter(it -> !it.utilization().isEmpty())
                         .map(situation::of)
                         .filter(it -> !it.isActive() || it.isLocationUncertain())
                         .isPresent();
-    }
-
-    private static boolean isProbe(PlannedAction action) {
-        return action.isProbe();
     }
 
     private static ActionPlan after(
@@ -59,7 +56,7 @@ public record RoomOrders(Situation situation, Predicate<Primitive> isDisplaced) 
     }
 
     private boolean mayFindResource(PlannedAction action) {
-        return isProbe(action) && action.isOf(it -> !situation.of(it).isActive());
+        return action.isProbe() && action.isOf(it -> !situation.of(it).isActive());
     }
 
     private boolean isDisplacedStop(PlannedAction action) {

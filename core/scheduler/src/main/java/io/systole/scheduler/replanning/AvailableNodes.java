@@ -7,9 +7,9 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
-import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.situation.Situation;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -83,7 +83,7 @@ public final class AvailableNodes {
     }
 
     public boolean hasRoom(Primitive resource, Node node) {
-        return !situation.countsCapacity() || room(node).suffices(Utilization.neededBy(resource));
+        return !situation.countsCapacity() || room(node).suffices(resource.need());
     }
 
     /// Returns the node's free capacity.

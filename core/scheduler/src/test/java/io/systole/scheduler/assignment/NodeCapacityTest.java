@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.clusters.SmallCluster;
 import io.systole.scheduler.Stages;
-import io.systole.scheduler.placement.Utilization;
+import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.placement.UtilizationLine;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

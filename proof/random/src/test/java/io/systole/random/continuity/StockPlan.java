@@ -1,5 +1,6 @@
 package io.systole.random.continuity;
 
+import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
@@ -126,7 +127,8 @@ final class StockPlan {
                 activity.requiredNode().isPresent()
                         && !(activity.migration() instanceof MigrationState.GivenUp);
         if (activity.change().doubt().isPresent() && !targets.isEmpty()) return true;
-        if (targets.stream().anyMatch(it -> hasOldData(resource, it))) return true;
+        if (targets.stream().anyMatch(it -> hasOldData(resource, it)) || promotesOldData(resource))
+            return true;
         if (facts.isHealthy(resource)
                 && !activity.active().containsAll(targets)
                 && isTakenForFailed(resource)) return true;
@@ -153,6 +155,16 @@ final class StockPlan {
     private boolean hasOldData(Primitive vm, Node host) {
         return ReplicationFinder.find(facts.situation(), facts::constraints).stream()
                 .anyMatch(it -> it.vms().contains(vm.id()) && it.on(host.name()).isOld());
+    }
+
+    private boolean promotesOldData(Primitive instance) {
+        return stepsOf(instance, Task.PROMOTE)
+                .map(it -> new NodeName(it.target().orElseThrow().name()))
+                .anyMatch(host ->
+                        ReplicationFinder.find(facts.situation(), facts::constraints).stream()
+                                .anyMatch(it ->
+                                        it.resource().equals(instance.baseId())
+                                                && it.on(host).isOld()));
     }
 
     /// Its host shuts down, and all others report that they can't run it.

@@ -16,6 +16,10 @@ record Event(Kind kind, List<String> arguments) {
         WAIT,
         /// `BEHAVIOR`: plants a defect, by switching that part of `continuity` off in the scheduler.
         WITHOUT,
+        /// `RESOURCE NAME VALUE`: plants a defect, by which the scheduler alone sees this meta-attribute.
+        MISREAD,
+        /// Plants a defect, by which the history does not see that a host has left.
+        OVERLOOK_LOSSES,
         /// The operator's daemon continues a request, if one is due. [#SETTLE] includes that.
         FOLLOW_UP,
         /// `OPERATION RESOURCE HOST OUTCOME`: the [Outcome] of the next such call that no earlier line has decided.

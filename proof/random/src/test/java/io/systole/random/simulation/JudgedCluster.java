@@ -80,6 +80,7 @@ final class JudgedCluster {
     private Instant plannedAt = Instant.EPOCH;
     private int transitionsAtRest;
     private int stepsInPlace;
+    private Optional<Event> misreading = Optional.empty();
 
     /// Switches all hosts on.
     JudgedCluster(Element configuration, long pace, Faults faults) {
@@ -325,6 +326,8 @@ final class JudgedCluster {
             }
             case WAIT -> pass(event.duration(0));
             case WITHOUT -> health.policy = health.policy.without(Behavior.valueOf(event.text(0)));
+            case MISREAD -> misreading = Optional.of(event);
+            case OVERLOOK_LOSSES -> timeline.overlookLosses();
             case MEASURE -> hardware.measure(event.arguments());
             case OLD_PROCESSOR -> hardware.makeOld(event.host(0));
             case FOLLOW_UP -> followUp();
@@ -367,9 +370,16 @@ final class JudgedCluster {
     }
 
     private Plan plan(Cib cib, Instant now, int transition) {
+        Cib seen =
+                misreading
+                        .map(it ->
+                                ResourceSettings.with(
+                                        cib.root(), it.text(0), it.text(1), it.text(2)))
+                        .map(it -> CibReader.fromTree(it, cib))
+                        .orElse(cib);
         var decision =
                 LiveScheduler.decide(
-                        cib, now, health.policy, transition, SchedulerCall.FEATURE_SET);
+                        seen, now, health.policy, transition, SchedulerCall.FEATURE_SET);
         sizes.checkStarts(decision.schedule());
         if (decision.schedule().graph().steps().isEmpty())
             return new Plan(decision.graph(), Optional.empty());

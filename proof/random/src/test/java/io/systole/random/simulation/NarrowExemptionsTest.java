@@ -20,6 +20,8 @@ class NarrowExemptionsTest {
         CAPACITIES,
         /// An unrelated resource is unmanaged.
         UNMANAGED,
+        /// One of the hosts is drained.
+        DRAINED,
         NONE
     }
 
@@ -28,29 +30,46 @@ class NarrowExemptionsTest {
             delimiter = '|',
             textBlock =
                     """
-                    CAPACITIES   | RECOVER_BEFORE_MIGRATING | recovery-comes-before-a-requested-migration | s longer than in an idle cluster
-                    CAPACITIES   | TRY_TARGETS_IN_TURN      | drain-tries-each-target | could leave its drained host, but stays
-                    UNMANAGED    | TRY_TARGETS_IN_TURN      | drain-tries-each-target | could leave its drained host, but stays
-                    UNMANAGED    | CHECK_ABSENT_GUESTS      | crash-is-noticed-at-once | waits for its monitor
-                    UNMANAGED    | RESTART_AFTER_BOOT       | dependant-restarts-after-a-lost-migration | but its dependant app has not
-                    NONE         | RECOVER_BEFORE_MIGRATING | start-waits-for-an-optional-dependency | s longer than in an idle cluster
+                    CAPACITIES | without RECOVER_BEFORE_MIGRATING | recovery-comes-before-a-requested-migration | s longer than in an idle cluster
+                    CAPACITIES | without TRY_TARGETS_IN_TURN      | drain-tries-each-target | could leave its drained host, but stays
+                    UNMANAGED  | without TRY_TARGETS_IN_TURN      | drain-tries-each-target | could leave its drained host, but stays
+                    UNMANAGED  | without CHECK_ABSENT_GUESTS      | crash-is-noticed-at-once | waits for its monitor
+                    UNMANAGED  | without RESTART_AFTER_BOOT       | dependant-restarts-after-a-lost-migration | but its dependant app has not
+                    UNMANAGED  | misread app is-managed false     | vms-stop-and-return-with-the-cluster | outlives the shutdown
+                    UNMANAGED  | misread app is-managed false     | host-is-empty-before-it-shuts-down | has shut down while app ran there
+                    UNMANAGED  | overlook-losses                  | history-shows-the-loss-of-a-host | timeline
+                    DRAINED    | misread app target-role Stopped  | vms-stop-and-return-with-the-cluster | does not return
+                    NONE       | misread vm10 priority 0          | role-moves-for-a-more-important-vm | left down
+                    NONE       | without RECOVER_BEFORE_MIGRATING | start-waits-for-an-optional-dependency | s longer than in an idle cluster
                     """)
     void aPlantedDefectIsCaughtBeside(
-            Distraction distraction, String behavior, String name, String finding)
+            Distraction distraction, String defect, String name, String finding)
             throws IOException {
         Path file = ScriptsTest.SCRIPTS.resolve(name + ".txt");
         Script script = distracted(Script.parse(Files.readString(file)), distraction);
         script.play();
 
-        Script planted = beginningWith(Event.of(Event.Kind.WITHOUT, behavior), script);
+        Script planted = withDefect(Event.parse(defect), script);
         String kind = assertThrows(Finding.class, planted::play).kind();
         assertTrue(kind.contains(finding), kind);
+    }
+
+    /// A resource is misread only once it runs, or once a shutdown has stopped it.
+    private static Script withDefect(Event defect, Script script) {
+        if (defect.kind() != Event.Kind.MISREAD) return beginningWith(defect, script);
+        var events = new ArrayList<>(script.events());
+        int cancellation = events.indexOf(Event.of(Event.Kind.CANCEL_SHUTDOWN));
+        boolean keepsDown = defect.text(1).equals("target-role");
+        events.add(
+                keepsDown ? cancellation : events.indexOf(Event.of(Event.Kind.SETTLE)) + 1, defect);
+        return new Script(script.configuration(), script.pace(), events);
     }
 
     private static Script distracted(Script script, Distraction distraction) {
         Element cib = script.configuration();
         return switch (distraction) {
             case NONE -> script;
+            case DRAINED -> beginningWith(Event.of(Event.Kind.DRAIN, "n1"), script);
             case CAPACITIES ->
                     with(
                             CibValues.withOption(

@@ -19,8 +19,6 @@ import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -282,7 +280,6 @@ final class StatusJudge {
 
     void recover() {
         int before = cluster.transitions();
-        Instant halfTime = cluster.now().plus(RECOVERY.dividedBy(2));
         for (int minute = 0; minute < RECOVERY.toMinutes() || isMigratingLong(); minute++) {
             pass.accept(Duration.ofMinutes(1));
             if (cluster.transitions() - before > MOST_TRANSITIONS)
@@ -292,22 +289,7 @@ final class StatusJudge {
                 .judge(
                         Promise.COMES_TO_REST,
                         cluster.isIdle() || cluster.transitions() - before <= MOST_TRANSITIONS / 4)
-                .unless(Exemption.FAILING_MIGRATION, () -> onlyRetriesSince(halfTime))
                 .orElse(() -> broken.accept("the cluster does not come to rest"));
-    }
-
-    /// A migration to an incompatible host is repeated forever, at growing intervals. What must run with its VM tries to follow.
-    private boolean onlyRetriesSince(Instant time) {
-        var retried = new HashSet<String>();
-        for (Health.Place it : health.incompatible) {
-            retried.add(it.resource());
-            for (String other : layout.singles())
-                if (layout.arePartners(other, it.resource())) retried.add(other);
-        }
-        return !retried.isEmpty()
-                && health.lastChanges.entrySet().stream()
-                        .allMatch(it ->
-                                it.getValue().isBefore(time) || retried.contains(it.getKey()));
     }
 
     private boolean isMigratingLong() {

@@ -92,6 +92,8 @@ final class TimelineJudge {
     /// They have crashed, and the cluster has not stopped them since.
     private final Set<String> awaitingNotice = new HashSet<>();
 
+    private boolean overlooksLosses;
+
     TimelineJudge(SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
         this.cluster = cluster;
         this.layout = layout;
@@ -101,8 +103,21 @@ final class TimelineJudge {
         cluster.watch(this::follow);
     }
 
+    /// Plants a defect.
+    void overlookLosses() {
+        overlooksLosses = true;
+    }
+
+    private static Element withAllOnline(Element element) {
+        return element.is("node_state")
+                ? element.with("in_ccm", "true").with("crmd", "online").with("join", "member")
+                : element.withChildren(
+                        element.children().stream().map(TimelineJudge::withAllOnline).toList());
+    }
+
     private void follow(Element document) {
-        history.accept(new JournalEntry(cluster.now(), new CibUpdate(document, Optional.empty())));
+        Element seen = overlooksLosses ? withAllOnline(document) : document;
+        history.accept(new JournalEntry(cluster.now(), new CibUpdate(seen, Optional.empty())));
         update();
     }
 

@@ -1,4 +1,4 @@
-package io.systole.scheduler.placement;
+package io.systole.scheduler.inventory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,7 +1,6 @@
-package io.systole.scheduler.placement;
+package io.systole.scheduler.inventory;
 
 import io.systole.model.LenientParser;
-import io.systole.scheduler.inventory.Primitive;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
@@ -35,10 +34,6 @@ public final class Utilization {
         texts.forEach((name, text) ->
                 byName.put(name, clip(LenientParser.integer(text).orElse(Integer.MIN_VALUE))));
         return ofSorted(byName);
-    }
-
-    public static Utilization neededBy(Primitive resource) {
-        return read(resource.utilization());
     }
 
     private static Utilization ofSorted(SortedMap<String, Integer> byName) {
