@@ -1,8 +1,13 @@
 package io.systole.scheduler.graph;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
+
 import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HostFact;
 import io.systole.cib.status.MemoryReport;
+import io.systole.model.AnnotatedStepNumber;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -11,7 +16,8 @@ import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionGraph.Synapse;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,34 +30,46 @@ import java.util.stream.Stream;
 public record FormerHostProbes(Situation situation) {
     private static final Duration DELAY = Duration.ofSeconds(5);
 
-    /// A clean-up concerns few VMs. If the whole cluster starts, such probes would take minutes.
-    private static final int MAX_CLEANED_UP = 8;
-
     public TransitionGraph addedTo(TransitionGraph graph) {
         var starts = graph.steps().stream().filter(it -> isOfVm(it, Task.START)).toList();
         if (starts.isEmpty()) return graph;
-        var synapses = new ArrayList<>(graph.synapses());
-        int id = graph.stepsById().keySet().stream().max(Integer::compare).orElseThrow();
-        for (Step start : starts) {
-            Primitive vm = vm(start).orElseThrow();
-            var hosts = situation.nodes().stream().filter(it -> mayDeny(it, vm, start));
-            for (Node host : hosts.toList()) {
-                List<Step> own =
-                        graph.steps().stream()
-                                .filter(it -> it.resource().equals(start.resource()))
-                                .filter(it -> isOfVm(it, Task.STOP) || isOfVm(it, Task.MONITOR))
-                                .toList();
-                if (!mayHaveGuest(host, vm, own, starts.size())) continue;
-                Step probe = probe(++id, start, vm, host);
-                synapses.replaceAll(it ->
-                        it.step().id() == start.id() || shutsDown(it.step(), host)
-                                ? waitingFor(probe, it)
+        var synapses = new LinkedHashMap<Integer, Synapse>();
+        graph.synapses().forEach(it -> synapses.put(it.step().id(), it));
+        var stopsAndProbes =
+                graph.steps().stream()
+                        .filter(it -> isOfVm(it, Task.STOP) || isOfVm(it, Task.MONITOR))
+                        .collect(groupingBy(Step::resource));
+        int id = Collections.max(graph.stepsById().keySet());
+        for (Node host : situation.nodes()) {
+            // The starts that wait for nothing else there share a probe. One for each would take
+            // minutes.
+            Step shared = null;
+            for (Step start : starts) {
+                Primitive vm = vm(start).orElseThrow();
+                List<Step> own = stopsAndProbes.getOrDefault(start.resource(), List.of());
+                if (!mayDeny(host, vm, start) || !mayHaveGuest(host, vm, own)) continue;
+                List<Integer> inputs = own.stream().map(Step::id).toList();
+                boolean mayShare =
+                        own.stream()
+                                .allMatch(it ->
+                                        isOfVm(it, Task.MONITOR)
+                                                && inputs.containsAll(
+                                                        requireNonNull(synapses.get(it.id()))
+                                                                .inputs()));
+                Step probe = mayShare && shared != null ? shared : probe(++id, start, vm, host);
+                if (mayShare) shared = probe;
+                synapses.putIfAbsent(
+                        probe.id(),
+                        new Synapse(synapses.size(), /* priority= */ 0, probe, List.of()));
+                synapses.computeIfPresent(probe.id(), (_, it) -> waitingFor(inputs, it));
+                synapses.replaceAll((step, it) ->
+                        step == start.id() || shutsDown(it.step(), host)
+                                ? waitingFor(List.of(probe.id()), it)
                                 : it);
-                var inputs = own.stream().map(Step::id).sorted().toList();
-                synapses.add(new Synapse(synapses.size(), /* priority= */ 0, probe, inputs));
             }
         }
-        return new TransitionGraph(graph.header(), synapses, graph.hopeless());
+        return new TransitionGraph(
+                graph.header(), List.copyOf(synapses.values()), graph.hopeless());
     }
 
     private Optional<Primitive> vm(Step step) {
@@ -79,20 +97,30 @@ public record FormerHostProbes(Situation situation) {
                                         && state == HostFact.DomainState.ABSENT);
     }
 
-    /// Whether the VM is stopped there now, has just stopped or failed there, or has lost its history by a clean-up.
-    private boolean mayHaveGuest(Node host, Primitive vm, List<Step> own, int starts) {
+    /// Whether the VM is stopped there now, has just stopped or failed there, or has lost its history by a clean-up. The probe that follows a
+    /// clean-up may have been in an earlier transition.
+    private boolean mayHaveGuest(Node host, Primitive vm, List<Step> own) {
         long since = situation.now().minus(DELAY).getEpochSecond();
         var histories = situation.histories(vm).stream().filter(it -> it.node() == host).toList();
         if (histories.isEmpty())
-            return starts <= MAX_CLEANED_UP
-                    && !situation.of(vm).isActive()
+            return !situation.of(vm).isActive()
                     && own.stream().anyMatch(it -> isOn(it, host))
                     && situation.histories().stream().anyMatch(it -> it.node() == host);
         return own.stream().anyMatch(it -> it.operation().equals(Task.STOP) && isOn(it, host))
                 || histories.stream()
                         .flatMap(it -> it.entries().stream())
-                        .filter(it -> it.is(Task.STOP) || it.isLastFailure())
-                        .anyMatch(it -> it.end() > since);
+                        .filter(it -> it.end() > since)
+                        .anyMatch(it ->
+                                it.is(Task.STOP)
+                                        || it.isLastFailure()
+                                        || isFirstProbeBesideGuests(it, host));
+    }
+
+    /// A host without any guest has probably just booted.
+    private boolean isFirstProbeBesideGuests(HistoryEntry entry, Node host) {
+        return entry.isProbe()
+                && !(entry.note() instanceof AnnotatedStepNumber.Note.RepeatedProbe)
+                && situation.runningOn(host).stream().anyMatch(Primitive::isVm);
     }
 
     private Step probe(int id, Step start, Primitive vm, Node host) {
@@ -119,8 +147,8 @@ public record FormerHostProbes(Situation situation) {
                 start.maintenance());
     }
 
-    private static Synapse waitingFor(Step probe, Synapse it) {
-        var inputs = Stream.concat(it.inputs().stream(), Stream.of(probe.id())).toList();
+    private static Synapse waitingFor(List<Integer> steps, Synapse it) {
+        var inputs = Stream.concat(it.inputs().stream(), steps.stream()).distinct().toList();
         return new Synapse(it.id(), it.priority(), it.step(), inputs);
     }
 

@@ -29,7 +29,8 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
         boolean applies =
                 interruption.hasNoPlace()
                         && (interruption.justification() == Justification.UNASKED
-                                || wouldDisplaceOnceDown(resource, from))
+                                || wouldDisplaceOnceDown(resource, from)
+                                || isCrowdedOutVm(resource, from))
                         && review.running().canBeHeld(resource);
         if (!applies) return Optional.empty();
         return reason(resource, from)
@@ -39,6 +40,15 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                                         it == HoldReason.Plain.ROOM_TAKEN
                                                 ? placementsOfNeighbours(resource, from)
                                                 : List.of()));
+    }
+
+    /// Whether a VM that can't migrate would lose its host to something that is no more important.
+    private boolean isCrowdedOutVm(Primitive vm, Node host) {
+        return vm.isVm()
+                && review.assignment().of(host).isUsable()
+                && review.analysis().arrivalsOn(host).stream()
+                        .noneMatch(it ->
+                                it.isOf(other -> other.top().priority() > vm.top().priority()));
     }
 
     /// Returns directed moves that keep the users of the node's capacity on it, if it already has a `ROOM_TAKEN` hold.
