@@ -73,7 +73,9 @@ final class MemoryPreference {
                         .filter(it -> !counted.contains(it) && memory.size(it) > 0)
                         .toList();
         if (vms.isEmpty()) return best;
-        List<Node> hosts = choices.get();
+        var hosts = new ArrayList<>(choices.get());
+        hosts.removeIf(it -> keepsOtherDown(leader, it));
+        if (hosts.isEmpty()) hosts.addAll(choices.get());
         Node reserved = packed.get(leader);
         if (reserved != null && hosts.contains(reserved)) {
             counted.addAll(vms);
@@ -88,8 +90,8 @@ final class MemoryPreference {
                             hosts,
                             /* canWait= */ !context.situation.isDownOrLosesNode(leader)));
         Node chosen = best;
-        if (!fits(vms, best)
-                && !(canStay && (vms.stream().anyMatch(memory::mayOverfill) || mayMakeWay(leader))))
+        if ((!fits(vms, best) || keepsOtherDown(leader, best))
+                && !(canStay && vms.stream().anyMatch(memory::mayOverfill)))
             chosen =
                     bestAmong
                             .apply(it -> hosts.contains(it) && fits(vms, it))
@@ -102,15 +104,19 @@ final class MemoryPreference {
         return chosen;
     }
 
-    /// Whether a resource is down that must not run with this one. The move is then held only if it does not help.
-    private boolean mayMakeWay(Primitive leader) {
+    /// Whether the host is the only one for a resource that is down, and must not run with this one.
+    private boolean keepsOtherDown(Primitive leader, Node host) {
         return context.constraints.colocations(leader).stream()
                 .filter(it -> it.score().isMinusInfinity())
                 .flatMap(it -> it.partnerOf(leader).primitives().stream())
-                .anyMatch(it ->
-                        it.isUnique()
-                                && it.targetRole() != Role.STOPPED
-                                && !context.situation.isServing(it));
+                .filter(it -> it.targetRole() != Role.STOPPED && !context.situation.isServing(it))
+                .map(context.builder::initialScores)
+                .anyMatch(scores ->
+                        scores.nodes().stream()
+                                .filter(it ->
+                                        context.builder.isUsable(it) && !scores.of(it).isNegative())
+                                .toList()
+                                .equals(List.of(host)));
     }
 
     boolean fits(List<Primitive> vms, Node host) {

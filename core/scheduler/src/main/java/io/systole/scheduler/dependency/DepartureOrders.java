@@ -50,7 +50,8 @@ record DepartureOrders(
         var minimum = minima.mirroredBy(pair);
         // With `on-move=keep` the dependant keeps running, so no instance has to wait for it.
         if (minimum.filter(it -> minima.isKept(it, user)).isPresent()) return;
-        if (supplier.task().equals(Task.DEMOTE)) precedeRecoveries(dependant, supplier.resource());
+        if (supplier.task().equals(Task.DEMOTE))
+            precedeRecoveries(dependant, supplier.resource(), flags);
         // What the dependant will use after the transition: the instances on its own node, those on
         // other nodes, the whole supplier (`ALL`), or `NOTHING` because it will not run.
         ServedBy servedBy =
@@ -146,13 +147,19 @@ record DepartureOrders(
     }
 
     /// Orders the dependant's departure before the stops of failed instances. An instance whose probe has failed may really be
-    /// promoted, although no demotion is planned for it. `YIELDS` drops the order if it would close a cycle.
-    private void precedeRecoveries(Event dependant, Resource supplier) {
+    /// promoted, although no demotion is planned for it. `YIELDS` drops the order if it would close a cycle, unless no other instance is
+    /// promoted: the next promotion then follows the stop, so the dependant can't leave live.
+    private void precedeRecoveries(Event dependant, Resource supplier, OrderFlags own) {
+        var flags =
+                own.has(OrderFlag.PULLS_FIRST)
+                                && supplier.primitives().stream()
+                                        .noneMatch(it -> serving.isUp(it, Task.DEMOTE))
+                        ? own.with(OrderFlag.LEAVES_FIRST)
+                        : OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS);
         for (Primitive server :
                 serving.now(supplier, Task.STOP, situation.of(dependant.resource()).active()))
             if (situation.of(server).failed() && !serving.isUp(server, Task.DEMOTE))
-                orders.add(
-                        dependant, new Event(server, Task.STOP), OrderFlag.PLAIN, OrderFlag.YIELDS);
+                orders.add(dependant, new Event(server, Task.STOP), flags);
     }
 
     /// Whether the clone's instances stop before others start, and an instance that the target needs has yet to start.

@@ -101,12 +101,23 @@ final class OutageCauses {
         boolean isUsed =
                 cause.kind() == InterruptionCause.DEPENDENCY_DOWN
                         ? hasBeenUsed(resource, cause)
-                        : !isServedByAnother(resource, next) && !keepsAllItHas(resource, next);
+                        : !isServedByAnother(resource, next)
+                                && !keepsAllItHas(resource, next)
+                                && !staysUntouched(next);
         if (isUsed) return cause;
         boolean stays = assignment.node(resource).equals(situation.currentNode(resource));
         return new Cause(
                 stays ? InterruptionCause.RUNS_WITHOUT : InterruptionCause.TARGET_UNSERVED,
                 cause.chain());
+    }
+
+    /// Whether a healthy link of a chain keeps running where it is, as when something blocks its restart.
+    private boolean staysUntouched(Primitive link) {
+        return link.isUnique()
+                && isHealthy(link)
+                && effects.interruption(link).isEmpty()
+                && !effects.has(link, Task.STOP)
+                && assignment.isOn(link, it -> situation.isActiveOn(link, it));
     }
 
     private static boolean mayBePrevented(Cause cause) {

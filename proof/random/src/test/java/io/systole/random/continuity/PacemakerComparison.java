@@ -98,7 +98,7 @@ record PacemakerComparison(
                         > 0;
         for (Loss loss : ours) {
             Primitive resource = loss.resource();
-            if (theirHarm(resource, stock).isPresent()) continue;
+            if (theirHarm(resource, stock).isPresent() || movesAsConfigured(loss)) continue;
             boolean isStop = loss.harm().isStop();
             boolean isTradeOff =
                     facts.competesForRoom(resource)
@@ -126,6 +126,16 @@ record PacemakerComparison(
                                     new Breach(
                                             Promise.NEVER_WORSE, resource.id(), describe(loss))));
         }
+    }
+
+    /// The comparison is with a CIB that has all constraints with storage. Without them Pacemaker moves this storage, too.
+    private boolean movesAsConfigured(Loss loss) {
+        return loss.harm() == Harm.SERVICE_RESTARTS
+                && loss.resource().agent().isStorage()
+                && new StockPlan(
+                                facts,
+                                Scheduler.schedule(schedule.input().cib(), now, Policy.PACEMAKER))
+                        .includes(loss.resource(), Task.START);
     }
 
     /// It depends on a healthy resource that we have to stop, and Pacemaker does not.

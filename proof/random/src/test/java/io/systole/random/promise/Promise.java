@@ -14,7 +14,7 @@ public enum Promise {
     STORAGE_KEPT("no storage is taken from beneath a VM, and no VM migrates away from it"),
     STORAGE_AWAITED("nothing is stopped while storage answers on no host"),
     FITS_DECLARED("nothing starts or arrives on a host whose capacity is really used up"),
-    FITS_MEASURED("no migration overfills a host's memory"),
+    FITS_MEASURED("no migration overfills a host's memory if it could wait, or go elsewhere"),
     DEPENDANT_RESTARTS("a dependant boots after its dependency"),
     CRASH_NOTICED("a crashed guest is noticed within seconds"),
     TIMELY_RECOVERY("migrations delay a recovery by a minute at most"),

@@ -1,6 +1,7 @@
 package io.systole.random.simulation;
 
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.random.promise.Exemption;
@@ -95,10 +96,12 @@ final class DependencyJudge {
                     .orElse(() -> outdated.put(dependency.then(), first.get()));
     }
 
-    /// No constraint asks for a restart, and the cluster sees only a VM that runs without this storage.
+    /// No constraint asks for a restart, or only after a failure, and the cluster sees only a VM that runs without this storage.
     private boolean seemsUnused(Dependency it) {
         return health.erased.contains(it.first())
-                && !Dependency.in(cluster.document()).contains(it);
+                && (!Dependency.in(cluster.document()).contains(it)
+                        || ResourceSettings.value(cluster.document(), it.then(), "on-move")
+                                .equals(Optional.of("keep")));
     }
 
     private boolean isBelieved(Dependency.OnAny dependency) {

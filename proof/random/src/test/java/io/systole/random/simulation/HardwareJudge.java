@@ -97,6 +97,11 @@ final class HardwareJudge {
                     "%s migrates to %s, whose processor lacks its features".formatted(vm, target));
         arrives(vm, source, target);
         if (!hasReported(target, MemoryReport.ATTRIBUTE) || room.isInForce()) return;
+        // A host that can't wait must send the VM somewhere, even if it fits nowhere.
+        if (cannotWait(source)
+                && cluster.hosts().stream()
+                        .noneMatch(it -> health.isOpen(it, vm) && hardware.fits(vm, it.name())))
+            return;
         health.tally
                 .judge(Promise.FITS_MEASURED, hardware.fits(vm, target))
                 .unless(
@@ -107,6 +112,7 @@ final class HardwareJudge {
                         () ->
                                 (isEmergency && isBound(vm))
                                         || mayRepairColocation(vm)
+                                        || followsInterruptedMove(vm, target)
                                         || isSeparatedByService(vm, source))
                 .orElse(() -> broken.accept("%s overfills %s".formatted(vm, target)));
     }
@@ -162,6 +168,16 @@ final class HardwareJudge {
         return layout.hasPartner(vm)
                 && health.everFailed.stream()
                         .anyMatch(it -> it.equals(vm) || layout.arePartners(it, vm));
+    }
+
+    /// Its partner has migrated there in a transition whose controller was lost.
+    private boolean followsInterruptedMove(String vm, NodeName target) {
+        return layout.machines().stream()
+                .filter(it -> layout.arePartners(it, vm) && cluster.running().runs(it, target))
+                .anyMatch(it ->
+                        !health.lastChanges
+                                .getOrDefault(it, Instant.MAX)
+                                .isAfter(health.lastControllerLoss));
     }
 
     /// A service that has failed on its arrival keeps the partners of its VM from following.
