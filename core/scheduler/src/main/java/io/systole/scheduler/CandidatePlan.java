@@ -50,6 +50,21 @@ final class CandidatePlan {
         return holds().with(moves);
     }
 
+    /// Returns [#holdsWithTargets], and keeps on its node what this plan leaves there.
+    Holds holdsWithAllPlaces() {
+        var situation = analysis.situation();
+        var stays = new ArrayList<DirectedMove>();
+        for (Node node : situation.nodes())
+            for (Primitive it : situation.runningOn(node))
+                if (it.isUnique()
+                        && situation.isServing(it)
+                        && analysis.assignment().isOn(it, node))
+                    stays.add(
+                            new DirectedMove(
+                                    it, node, new DirectedMove.Spares(it, /* isDown= */ false)));
+        return holdsWithTargets().with(stays);
+    }
+
     /// Returns the analysis without the actions that could never begin, or must not begin yet. A plan can contain such actions
     /// despite its holds.
     ImpactAnalysis feasible() {
@@ -59,7 +74,7 @@ final class CandidatePlan {
 
     /// Removes the stuck actions, which wait for themselves or for an action that can't run, and the [PostponedRecoveries]:
     /// stops and demotions that must wait for a later transition, because a dependant can't stop or leave now. These
-    /// include restarts for a changed definition (`isRedefined`).
+    /// include restarts for a changed definition (`isRedefined`). Arrivals wait, too, if a probe may find their room taken.
     private ImpactAnalysis withoutStuckActions() {
         var situation = analysis.situation();
         if (!situation.follows(Behavior.RESOLVE_STUCK_ACTIONS)) return analysis;
@@ -71,6 +86,7 @@ final class CandidatePlan {
                         analysis.constraints().all(),
                         analysis.plan(),
                         analysis::isRedefined));
+        omitted.addAll(analysis.arrivalsInProbedRoom());
         return omitted.isEmpty() ? analysis : analysis.without(Deferral.of(omitted, analysis));
     }
 

@@ -112,8 +112,9 @@ final class ReplanningLoop {
         List<List<Hold>> allThenEach =
                 Stream.concat(Stream.of(all), all.stream().map(List::of)).distinct().toList();
         // If the others take the room that is left free and so come to harm, they keep their
-        // targets.
-        for (Holds others : List.of(plan.holds(), plan.holdsWithTargets()))
+        // targets, and then all their places.
+        for (Holds others :
+                List.of(plan.holds(), plan.holdsWithTargets(), plan.holdsWithAllPlaces()))
             for (List<Hold> holds : allThenEach) {
                 Holds rest = others.without(holds.stream().map(Hold::resource).toList());
                 Result waiting = runRounds(planning.apply(holdPlanner.withCompanions(rest, holds)));
@@ -121,8 +122,8 @@ final class ReplanningLoop {
                         && waiting.plan()
                                 .cost()
                                 .without(
-                                        notOwedToHolds(
-                                                holds, plan.feasible(), waiting.plan().feasible()))
+                                        leavingInstances(
+                                                plan.feasible(), waiting.plan().feasible()))
                                 .isNoHigherThan(plan.cost(), mayDelayShutdown)
                         && waiting.plan().urgent().includesBesideShutdowns(plan.urgent()))
                     return withMigrationsHeld(waiting, wanted, mayDelayShutdown);
@@ -130,21 +131,14 @@ final class ReplanningLoop {
         return best;
     }
 
-    /// Returns the resources whose new interruption, with consent, is no cost of the holds: they move to a host whose room the held VMs
-    /// leave free, or they are instances that had to stop for a shutdown anyway.
-    private static List<Primitive> notOwedToHolds(
-            List<Hold> holds, ImpactAnalysis before, ImpactAnalysis after) {
-        var targets = holds.stream().map(it -> before.assignment().node(it.resource())).toList();
+    /// Returns the instances that had to stop for a shutdown anyway, so that their new interruption is no cost of the holds.
+    private static List<Primitive> leavingInstances(ImpactAnalysis before, ImpactAnalysis after) {
         return after.interruptions().stream()
                 .filter(it ->
                         it.justification() == Justification.CONSENTED
-                                && !before.interrupts(it.resource()))
-                .filter(it ->
-                        before.assignment().isOn(it.resource(), it.from())
-                                ? it.to().isPresent() && targets.contains(it.to())
-                                : !it.resource().isUnique()
-                                        && after.situation().of(it.from()).shuttingDown())
+                                && after.situation().of(it.from()).shuttingDown())
                 .map(Interruption::resource)
+                .filter(it -> !it.isUnique() && !before.interrupts(it))
                 .toList();
     }
 

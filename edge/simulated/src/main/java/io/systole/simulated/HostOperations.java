@@ -8,6 +8,7 @@ import io.systole.cib.status.TransitionKey;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.OperationKey;
@@ -132,8 +133,12 @@ final class HostOperations {
         boolean succeeded =
                 result.isAsExpected(key.expectedExitCode()) || step.operation().equals(Task.NOTIFY);
         write(node, key, step, result);
+        boolean isFoundRunning =
+                step.operation().equals(Task.MONITOR)
+                        && (result.isAsExpected(ExitCode.OK)
+                                || result.isAsExpected(ExitCode.PROMOTED));
+        if (succeeded || isFoundRunning) setPromotionScore(node, step, isFoundRunning);
         if (succeeded) {
-            setPromotionScore(node, step);
             updateRemoteNode(step);
         } else if (!step.meta("on_fail").orElse("").equals("ignore")) countFailure(node, step);
         controller.ended(key, step, succeeded);
@@ -252,12 +257,15 @@ final class HostOperations {
                 .orElse(true);
     }
 
-    /// Sets the promotion score after a start and removes it after a stop, as the agent of a promotable clone would.
-    private void setPromotionScore(NodeRef node, Step step) {
+    /// Sets the promotion score after a start, restores it in a monitor and removes it after a stop, as the agent of a promotable clone would.
+    private void setPromotionScore(NodeRef node, Step step, boolean isFoundRunning) {
         String resource = historyId(step);
         if (!resources.promotable().contains(resource)) return;
         String name = AgentAttributes.SCORE + resource;
-        if (step.operation().equals(Task.START))
+        if (step.operation().equals(Task.START)
+                || (isFoundRunning
+                        && CibValues.transientAttribute(cibManager.current(), node.name(), name)
+                                .isEmpty()))
             attributes
                     .promotionScore(node.name(), resource)
                     .ifPresent(

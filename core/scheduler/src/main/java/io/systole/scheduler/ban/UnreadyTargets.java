@@ -19,7 +19,6 @@ public final class UnreadyTargets {
                         new IncompleteInstance(review.assignment(), review.needs()),
                         new LateDependency(review.analysis(), review.needs()),
                         new OccupiedTarget(review),
-                        new ClaimedTarget(review),
                         new UnrecoveredInstance(review));
         var bans = new ArrayList<Holds.Ban>();
         for (PlannedAction action : review.analysis().plan().chosen()) {

@@ -92,6 +92,21 @@ public final class ImpactAnalysis {
         return effects.arrivals.getOrDefault(node, List.of());
     }
 
+    /// Returns the starts and migrations whose room may be taken by a VM that is being looked for on their node.
+    public List<PlannedAction> arrivalsInProbedRoom() {
+        var found = new ArrayList<PlannedAction>();
+        if (!situation.countsCapacity()) return found;
+        for (Node node : situation.nodes())
+            for (PlannedAction arrival : arrivalsOn(node))
+                if (arrival.isOf(
+                        it ->
+                                !situation.isActiveOn(it, node)
+                                        && !situation.of(it).migrations().decidesNode()
+                                        && ledger().isExceededWhileProbing(node, it)))
+                    found.add(arrival);
+        return found;
+    }
+
     /// Whether the resource's interruption doesn't matter. That is so for a fence device, because the cluster can use it from any
     /// node, and for the connection to a guest node whose VM migrates live.
     private boolean isIgnored(Primitive resource) {

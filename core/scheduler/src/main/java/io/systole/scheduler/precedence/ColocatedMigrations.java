@@ -53,6 +53,10 @@ public record ColocatedMigrations(PlanDraft draft, Situation situation, Needs ne
         relate(
                 actionOn(from, dependant, Task.STOP),
                 actionOn(from, partner, need.promoted() ? Task.DEMOTE : Task.STOP)
+                        // An instance whose probe has failed may be promoted, but is only stopped.
+                        .or(() ->
+                                actionOn(from, partner, Task.STOP)
+                                        .filter(_ -> situation.of(partner).failed()))
                         .filter(it -> !it.abortsMigration() && !isRecoveredOn(to, partner)),
                 OrderFlag.LEAVES_FIRST);
 
