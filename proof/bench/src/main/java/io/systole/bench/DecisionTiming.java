@@ -98,7 +98,7 @@ public final class DecisionTiming {
         for (long end = System.nanoTime() + nanos; System.nanoTime() < end; )
             cases.forEach((name, decision) -> {
                 long start = System.nanoTime();
-                decision.getAsLong();
+                var _ = decision.getAsLong();
                 times.computeIfAbsent(name, _ -> new ArrayList<>()).add(System.nanoTime() - start);
             });
         return times;

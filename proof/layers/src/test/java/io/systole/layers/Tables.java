@@ -54,7 +54,7 @@ final class Tables {
                     need         | inventory migrationhistory situation constraint placement storage alarm
                     observe      | inventory transfer migrationhistory hostfact service alarm situation drift storage constraint need
                     preference   | inventory transfer migrationhistory situation constraint placement
-                    capacity     | inventory situation placement constraint
+                    capacity     | inventory migrationhistory situation placement constraint
                     colocation   | inventory constraint placement
                     promotion    | inventory situation constraint placement colocation
                     assignment   | inventory transfer migrationhistory hostfact situation constraint placement capacity colocation promotion
