@@ -74,18 +74,13 @@ final class CandidatePlan {
 
     /// Removes the stuck actions, which wait for themselves or for an action that can't run, and the [PostponedRecoveries]:
     /// stops and demotions that must wait for a later transition, because a dependant can't stop or leave now. These
-    /// include restarts for a changed definition (`isRedefined`). Arrivals wait, too, if a probe may find their room taken.
+    /// include restarts for a changed definition. Arrivals wait, too, if a probe may find their room taken.
     private ImpactAnalysis withoutStuckActions() {
         var situation = analysis.situation();
         if (!situation.follows(Behavior.RESOLVE_STUCK_ACTIONS)) return analysis;
         var omitted = new LinkedHashSet<>(analysis.stuckActions());
         omitted.addAll(AwaitedStorage.of(situation, analysis.constraints().all(), analysis.plan()));
-        omitted.addAll(
-                PostponedRecoveries.of(
-                        situation,
-                        analysis.constraints().all(),
-                        analysis.plan(),
-                        analysis::isRedefined));
+        omitted.addAll(PostponedRecoveries.of(analysis));
         omitted.addAll(analysis.arrivalsInProbedRoom());
         return omitted.isEmpty() ? analysis : analysis.without(Deferral.of(omitted, analysis));
     }

@@ -2,12 +2,12 @@ package io.systole.scheduler;
 
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
+import io.systole.scheduler.candidate.Displacement;
 import io.systole.scheduler.candidate.FormerPlacement;
 import io.systole.scheduler.candidate.PacemakerPlacement;
 import io.systole.scheduler.candidate.RoomCandidates;
 import io.systole.scheduler.candidate.Switchover;
 import io.systole.scheduler.candidate.TargetRotation;
-import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.hold.HoldPlanner;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.ImpactAnalysis;
@@ -20,7 +20,6 @@ import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.recovery.AwaitedJobs;
 import io.systole.scheduler.recovery.PostponedMigrations;
 import io.systole.scheduler.replanning.PlanReview;
-import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -78,12 +77,12 @@ final class ReplanningLoop {
     /// @param planning makes one plan under the given holds
     /// @param pacemakersPlacement computes the placement under the policy `pacemaker`; called only when needed
     ReplanningLoop(
-            Situation situation,
-            Constraints constraints,
+            Policy policy,
+            HoldPlanner holdPlanner,
             Function<Holds, CandidatePlan> planning,
             Supplier<Assignment> pacemakersPlacement) {
-        this.holdPlanner = new HoldPlanner(situation, constraints);
-        this.policy = situation.inventory().policy();
+        this.holdPlanner = holdPlanner;
+        this.policy = policy;
         this.planning = planning;
         this.pacemakersPlacement = pacemakersPlacement;
     }
@@ -183,7 +182,7 @@ final class ReplanningLoop {
         List<Primitive> greatest = best.plan().cost().greatestAvoidableLosses();
         if (greatest.size() > 1 && greatest.size() <= MAX_DISPLACED_TOGETHER)
             best =
-                    alternative(best, it -> RoomCandidates.withOthersDisplaced(it, greatest))
+                    alternative(best, it -> Displacement.holds(it, greatest))
                             .filter(it -> greatest.stream().allMatch(it.plan().feasible()::starts))
                             .map(best::orCheaper)
                             .orElse(best);
@@ -195,7 +194,7 @@ final class ReplanningLoop {
                             .findFirst();
             if (next.isEmpty()) break;
             tried.add(next.get());
-            Holds holds = RoomCandidates.withOthersDisplaced(review(best), List.of(next.get()));
+            Holds holds = Displacement.holds(review(best), List.of(next.get()));
             if (holds.equals(best.plan().holds())) continue;
             best = best.orCheaper(planCandidate(holds));
             planned++;

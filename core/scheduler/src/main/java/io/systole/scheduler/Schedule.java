@@ -12,7 +12,6 @@ import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.need.PostponedBoots;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactAnalysis;
@@ -107,8 +106,7 @@ public final class Schedule {
         ActionPlan whole = analysis.plan();
         var starts = whole.chosen().stream().filter(it -> it.performs(Task.START)).toList();
         if (starts.isEmpty() || !input.policy().has(Behavior.RESTART_AFTER_BOOT)) return Set.of();
-        var postponed =
-                PostponedBoots.of(situation, new Needs(constraints), whole::probes, whole::stops);
+        var postponed = PostponedBoots.of(situation, analysis.needs(), whole::probes, whole::stops);
         var boots = starts.stream().filter(it -> it.isOf(postponed::contains)).toList();
         return Deferral.of(boots, analysis);
     }

@@ -13,10 +13,12 @@ import io.systole.scheduler.drift.Drift.Secrets;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.fencing.FencingPlanner;
 import io.systole.scheduler.graph.GraphWriter;
+import io.systole.scheduler.hold.HoldPlanner;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.migration.ChangeMonitorPlanner;
 import io.systole.scheduler.migration.MigrationHistoryCleanup;
 import io.systole.scheduler.migration.MigrationTimeout;
+import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.need.StorageOutageFinder;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.operation.ActionDetails;
@@ -65,6 +67,8 @@ public final class Scheduler {
     private final Schedule.Input input;
     private final Situation situation;
     private final Constraints constraints;
+    private final ConstraintIndex constraintIndex;
+    private final Needs needs;
     private final Drift drift;
 
     /// The plans of all rounds so far, from which the explanation is built.
@@ -108,6 +112,8 @@ public final class Scheduler {
         input = new Schedule.Input(cib, now, policy, /* isLive= */ secrets == Secrets.KNOWN);
         situation = situation(cib, now, policy);
         constraints = Constraints.resolve(situation.inventory(), situation);
+        constraintIndex = new ConstraintIndex(situation.inventory(), constraints);
+        needs = new Needs(constraints);
         drift = Drift.detect(situation, secrets);
     }
 
@@ -126,8 +132,8 @@ public final class Scheduler {
         var result =
                 input.policy().has(Behavior.HOLD_WITHOUT_CONSENT)
                         ? new ReplanningLoop(
-                                        situation,
-                                        constraints,
+                                        input.policy(),
+                                        new HoldPlanner(situation, constraintIndex, needs),
                                         this::planAndRemember,
                                         this::placeAsPacemaker)
                                 .cheapest()
@@ -174,7 +180,7 @@ public final class Scheduler {
         planActions(planning);
 
         // Decide which actions are required and runnable.
-        PlanSettler.settle(planning);
+        PlanSettler.settle(planning, needs);
         SummaryNodes.fillIn(planning);
         MonitorRetries.plan(planning);
         var chosen = ActionSelection.choose(planning);
@@ -188,7 +194,8 @@ public final class Scheduler {
             chosen = MigrationPriority.sort(chosen, situation, constraints);
         ActionPlan plan = planning.draft().freeze(chosen);
         return new CandidatePlan(
-                new ImpactAnalysis(situation, constraints, drift, planning.assignment(), plan));
+                new ImpactAnalysis(
+                        situation, constraintIndex, needs, drift, planning.assignment(), plan));
     }
 
     /// Adds actions and the orders between them. The stages run in the same sequence as in Pacemaker's scheduler. The sequence

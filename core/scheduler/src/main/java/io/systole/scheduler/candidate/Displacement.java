@@ -16,9 +16,7 @@ import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.replanning.AvailableNodes;
 import io.systole.scheduler.replanning.PlanReview;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +29,7 @@ import java.util.stream.Stream;
 /// The cost of the resulting plan decides whether that is done.
 ///
 /// @param others those that give way, the least important first. There may be none if the resource was banned
-record Displacement(Primitive resource, Node node, List<Primitive> others) {
+public record Displacement(Primitive resource, Node node, List<Primitive> others) {
     /// Instances come first, then the lowest priority.
     private static final Comparator<Primitive> BY_IMPORTANCE =
             Comparator.comparing(Primitive::isUnique).thenComparingInt(it -> it.top().priority());
@@ -42,23 +40,24 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                             Comparator.nullsFirst(BY_IMPORTANCE))
                     .thenComparingInt(it -> it.others.size());
 
-    /// Returns for each resource the displacement that spares the most important resources, and then the most. Each is on another
-    /// node, so a resource is left out if earlier ones have taken its best nodes.
-    static List<Displacement> of(List<Primitive> resources, PlanReview review) {
-        var byNode = new LinkedHashMap<Node, Displacement>();
-        for (Primitive resource : resources) {
-            List<Displacement> all = all(resource, review);
-            all.stream()
-                    .filter(it -> !byNode.containsKey(it.node))
-                    .filter(it ->
-                            MILDEST_FIRST.compare(it, Collections.min(all, MILDEST_FIRST)) == 0)
-                    .findFirst()
-                    .ifPresent(it -> byNode.put(it.node, it));
-        }
-        return List.copyOf(byNode.values());
+    /// Returns the present holds, changed by a displacement for each resource: the one that spares the most important resources, and
+    /// then the most.
+    public static Holds holds(PlanReview review, List<Primitive> resources) {
+        var chosen = new ArrayList<Displacement>();
+        for (Primitive resource : resources)
+            all(resource, chosen, review).stream()
+                    .min(
+                            MILDEST_FIRST.thenComparing(
+                                    it -> chosen.stream().anyMatch(other -> other.node == it.node)))
+                    .ifPresent(chosen::add);
+        var displaced = chosen.stream().flatMap(it -> it.others.stream()).toList();
+        Holds holds = review.holds();
+        for (Displacement it : chosen) holds = it.addedTo(holds, displaced, review);
+        return holds;
     }
 
-    private static List<Displacement> all(Primitive resource, PlanReview review) {
+    private static List<Displacement> all(
+            Primitive resource, List<Displacement> earlier, PlanReview review) {
         var running = review.running();
         boolean canStay =
                 running.isHealthy(resource)
@@ -75,7 +74,8 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
                         nodes.isSuitable(resource, node)
                                 && isUnopposed(resource, node, review)
                                 && !nodes.hasExcludedResource(resource, node))
-                .flatMap(node -> on(node, resource, needed, sparesDependant, review).stream())
+                .flatMap(node ->
+                        on(node, resource, needed, sparesDependant, earlier, review).stream())
                 .toList();
     }
 
@@ -101,10 +101,17 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
             Primitive resource,
             Set<Primitive> needed,
             boolean sparesDependant,
+            List<Displacement> earlier,
             PlanReview review) {
         var others = new ArrayList<Primitive>();
         var staying = new ArrayList<Primitive>();
-        for (Primitive it : review.analysis().ledger().afterPlan(node))
+        var claims = new ArrayList<>(review.analysis().ledger().afterPlan(node));
+        for (Displacement it : earlier)
+            if (it.node == node) {
+                claims.removeAll(it.others);
+                staying.add(it.resource);
+            }
+        for (Primitive it : claims)
             if ((!needed.contains(it) || isReplaceable(it, resource, node, review))
                     && isFree(it, review)
                     && isLessUrgent(it, resource, node, sparesDependant, review))
@@ -238,21 +245,21 @@ record Displacement(Primitive resource, Node node, List<Primitive> others) {
         return Stream.concat(staying, starting).toList();
     }
 
-    /// Returns the holds, with the resource on the node. Its occupants stay, except for the others, and what
+    /// Returns the holds, with the resource on the node. Its occupants stay, except for the displaced, and what
     /// the resource needs keeps its place in that plan.
-    Holds addedTo(Holds holds, PlanReview review) {
+    private Holds addedTo(Holds holds, List<Primitive> displaced, PlanReview review) {
         var purpose = new DirectedMove.Spares(resource, /* isDown= */ true);
         var moves = new ArrayList<>(List.of(new DirectedMove(resource, node, purpose)));
 
         for (Primitive it : occupants(review))
-            if (!others.contains(it)
+            if (!displaced.contains(it)
                     && review.needs().of(it).stream()
-                            .noneMatch(need -> others.stream().anyMatch(need::includes)))
+                            .noneMatch(need -> displaced.stream().anyMatch(need::includes)))
                 moves.add(new DirectedMove(it, node, purpose));
         for (Primitive it : neededBy(resource, review))
             if (isFree(it, review)
                     && !review.running().settlesMigration(it)
-                    && !others.contains(it))
+                    && !displaced.contains(it))
                 review.assignment()
                         .node(it)
                         .ifPresent(place -> moves.add(new DirectedMove(it, place, purpose)));

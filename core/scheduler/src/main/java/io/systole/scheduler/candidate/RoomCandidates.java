@@ -118,14 +118,6 @@ public final class RoomCandidates {
                                 up -> up.noneMatch(it -> situation.of(it).role() == Role.PROMOTED));
     }
 
-    /// Returns the present holds, changed by the [Displacement]s for these resources.
-    public static Holds withOthersDisplaced(PlanReview review, List<Primitive> resources) {
-        Holds holds = review.holds();
-        for (Displacement it : Displacement.of(resources, review))
-            holds = it.addedTo(holds, review);
-        return holds;
-    }
-
     /// Returns the present holds, plus bans for the resources that were given room although they can't start.
     public static Holds withUnusedRoomFreed(PlanReview review) {
         var analysis = review.analysis();

@@ -6,7 +6,6 @@ import io.systole.scheduler.ban.UnfitTargets;
 import io.systole.scheduler.ban.UnreadyTargets;
 import io.systole.scheduler.ban.UnrecoveredInstance;
 import io.systole.scheduler.constraint.ConstraintIndex;
-import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Hold;
@@ -44,11 +43,11 @@ public final class HoldPlanner {
     private final RunningResources running;
     private final Needs needs;
 
-    public HoldPlanner(Situation situation, Constraints constraints) {
+    public HoldPlanner(Situation situation, ConstraintIndex constraints, Needs needs) {
         this.situation = situation;
-        this.constraints = new ConstraintIndex(situation.inventory(), constraints);
-        this.running = new RunningResources(situation, constraints);
-        this.needs = new Needs(constraints);
+        this.constraints = constraints;
+        this.running = new RunningResources(situation, constraints.all());
+        this.needs = needs;
     }
 
     /// Returns the holds that do not depend on a plan.

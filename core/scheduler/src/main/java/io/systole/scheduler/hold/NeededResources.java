@@ -50,11 +50,14 @@ final class NeededResources {
     private final Needs needs;
     private final ServingInstances serving;
 
-    /// The actions that the reviewed plan executes, by resource.
-    private final Map<Primitive, List<PlannedAction>> actions = new HashMap<>();
-
     /// The resources that the plan wants to stop, but can't. Until they are held, all that waits for their room is stuck.
     private final Set<Primitive> withImpossibleStop = new LinkedHashSet<>();
+
+    /// A need on a node. All VMs of a host have the same for their storage.
+    private record Use(Node node, Resource resource, Need.Kind kind, boolean promoted) {}
+
+    /// The results of [#partsGoingDown] since the last new hold.
+    private final Map<Use, List<Primitive>> goingDown = new HashMap<>();
 
     private final Map<Primitive, Hold> newHolds = new LinkedHashMap<>();
     private final ArrayDeque<Primitive> toExamine = new ArrayDeque<>();
@@ -77,10 +80,6 @@ final class NeededResources {
                 action.primitive()
                         .filter(it -> !it.isUnique() && review.assignment().node(it).isPresent())
                         .ifPresent(withImpossibleStop::add);
-        for (PlannedAction action : review.analysis().plan().chosen())
-            action.primitive()
-                    .ifPresent(
-                            it -> actions.computeIfAbsent(it, _ -> new ArrayList<>()).add(action));
     }
 
     /// Returns the restrictions that this round has found so far, with the holds of this class added.
@@ -90,10 +89,12 @@ final class NeededResources {
 
     /// Examines every primitive, and holds what it needs. A newly held resource stays, too, so it is examined again.
     private List<Hold> findHolds() {
+        var planned =
+                review.analysis().plan().chosen().stream().flatMap(it -> it.primitive().stream());
         // There is nothing to hold if the plan interrupts and demotes nothing.
-        if (Stream.concat(actions.keySet().stream(), withImpossibleStop.stream())
+        if (Stream.concat(planned, withImpossibleStop.stream())
                 .noneMatch(it -> goesDown(it, /* fromPromoted= */ true))) return List.of();
-        for (Primitive primitive : situation.primitives()) toExamine.add(primitive);
+        toExamine.addAll(situation.primitives());
         while (!toExamine.isEmpty()) {
             Primitive dependant = toExamine.poll();
             Set<Node> nodes = remainsOn(dependant);
@@ -136,7 +137,7 @@ final class NeededResources {
         nodes.addAll(activity.migration().possibleNodes());
         nodes.removeIf(node -> !situation.of(node).isReachable());
         if (!newHolds.containsKey(dependant))
-            for (PlannedAction action : actions.getOrDefault(dependant, List.of()))
+            for (PlannedAction action : review.analysis().chosen(dependant))
                 if (action.is(Task.STOP)) action.node().ifPresent(nodes::remove);
         return nodes;
     }
@@ -148,6 +149,12 @@ final class NeededResources {
 
     /// Returns the primitives of the needed resource that serve this node and would go down.
     private List<Primitive> partsGoingDown(Node node, Need need) {
+        return goingDown.computeIfAbsent(
+                new Use(node, need.resource(), need.kind(), need.promoted()),
+                _ -> findPartsGoingDown(node, need));
+    }
+
+    private List<Primitive> findPartsGoingDown(Node node, Need need) {
         var up = partsUp(need.resource(), need.promoted()).stream();
         Stream<Primitive> used =
                 switch (need.kind()) {
@@ -255,7 +262,7 @@ final class NeededResources {
     }
 
     private boolean isPlanned(Primitive resource, Task task) {
-        return actions.getOrDefault(resource, List.of()).stream().anyMatch(it -> it.is(task));
+        return review.analysis().plans(resource, it -> it.is(task));
     }
 
     /// Whether the resource has failed, or has to stop for the recovery of a dependency.
@@ -286,6 +293,7 @@ final class NeededResources {
                 new HoldReason.NeededBy(
                         dependant, node, situation.of(dependant).isLocationUncertain(), arrives);
         newHolds.put(needed, review.running().hold(needed, strength, reason));
+        goingDown.clear();
         toExamine.add(needed);
     }
 }

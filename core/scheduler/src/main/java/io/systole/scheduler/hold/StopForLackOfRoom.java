@@ -42,13 +42,19 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                                                 : List.of()));
     }
 
-    /// Whether a VM that can't migrate would lose its host to something that is no more important.
+    /// Whether a VM that can't migrate would lose its host, although nothing more important needs a place. If something does, it
+    /// pushes one VM after another aside, and holding those would take a round for each.
     private boolean isCrowdedOutVm(Primitive vm, Node host) {
+        var situation = review.situation();
         return vm.isVm()
                 && review.assignment().of(host).isUsable()
-                && review.analysis().arrivalsOn(host).stream()
+                && situation.nodes().stream()
+                        .flatMap(it -> review.analysis().arrivalsOn(it).stream())
+                        .flatMap(it -> it.primitive().stream())
+                        .filter(it -> it.top().priority() > vm.top().priority())
                         .noneMatch(it ->
-                                it.isOf(other -> other.top().priority() > vm.top().priority()));
+                                review.assignment().isOn(it, host)
+                                        || (it.isUnique() && situation.isDownOrLosesNode(it)));
     }
 
     /// Returns directed moves that keep the users of the node's capacity on it, if it already has a `ROOM_TAKEN` hold.

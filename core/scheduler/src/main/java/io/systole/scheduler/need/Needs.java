@@ -54,6 +54,7 @@ public final class Needs {
 
     /// Returns the orderings by which the resource needs a minimum number of several others, on any nodes.
     public List<Ordering.AtLeast> minimumOrderingsOf(Primitive dependant) {
+        if (minimumOrderings.isEmpty()) return List.of();
         var parts = dependant.lineage();
         return minimumOrderings.stream().filter(order -> restrictsStart(order, parts)).toList();
     }

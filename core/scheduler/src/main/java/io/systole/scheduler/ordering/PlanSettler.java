@@ -23,12 +23,12 @@ import java.util.List;
 public final class PlanSettler {
     private PlanSettler() {}
 
-    public static void settle(Planning planning) {
+    public static void settle(Planning planning, Needs needs) {
         var situation = planning.situation();
         var draft = planning.draft();
         var assignment = planning.assignment();
         Policy policy = situation.inventory().policy();
-        var needs = new Needs(planning.constraints());
+
         var relations = new OrderRelations(draft, assignment);
         // The orders between starts and stops also apply to the migrations that may replace them.
         var orders = new MigrationOrderTranslator(situation).expand(draft.orders());

@@ -5,11 +5,11 @@ import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.capacity.CapacityLedger;
 import io.systole.scheduler.constraint.ConstraintIndex;
-import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.UncertainVm;
+import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.plan.ActionPlan;
@@ -38,6 +38,7 @@ public final class ImpactAnalysis {
 
     private final List<Interruption> interruptions = new ArrayList<>();
     private final ConstraintIndex constraintIndex;
+    private final Needs needs;
 
     /// Finds the causes that lie in a resource itself, such as a failure or a request.
     private final DirectCauses directCauses;
@@ -55,13 +56,15 @@ public final class ImpactAnalysis {
 
     public ImpactAnalysis(
             Situation situation,
-            Constraints constraints,
+            ConstraintIndex constraints,
+            Needs needs,
             Drift drift,
             Assignment assignment,
             ActionPlan plan) {
         this.situation = situation;
         this.effects = new PlanEffects(situation, assignment, plan);
-        this.constraintIndex = new ConstraintIndex(situation.inventory(), constraints);
+        this.constraintIndex = constraints;
+        this.needs = needs;
         this.directCauses = new DirectCauses(effects, drift, constraintIndex);
         this.outageCauses = new OutageCauses(effects, constraintIndex, directCauses);
         var consent = new Consent(constraintIndex, effects, situation);
@@ -84,7 +87,7 @@ public final class ImpactAnalysis {
     /// Returns the analysis of the plan without these actions.
     public ImpactAnalysis without(Set<PlannedAction> actions) {
         return new ImpactAnalysis(
-                situation, constraintIndex.all(), drift, assignment, plan.without(actions));
+                situation, constraintIndex, needs, drift, assignment, plan.without(actions));
     }
 
     /// Returns the starts and migrations that bring a resource to the node.
@@ -216,6 +219,10 @@ public final class ImpactAnalysis {
 
     public Assignment assignment() {
         return assignment;
+    }
+
+    public Needs needs() {
+        return needs;
     }
 
     public ConstraintIndex constraints() {

@@ -11,6 +11,7 @@ import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -102,6 +103,8 @@ final class PlanEffects {
     /// Returns how the resource is interrupted, if it is. A stop on one node is no interruption if the resource keeps running on
     /// another, and is not started again.
     Optional<Break> interruption(Primitive resource) {
+        if (of(resource).isEmpty() && Collections.disjoint(fenced, situation.of(resource).active()))
+            return Optional.empty();
         var activeNodes = activeNodes(resource);
         if (activeNodes.isEmpty() || live(resource).isPresent()) return Optional.empty();
         var remainingNodes = new LinkedHashSet<>(activeNodes);

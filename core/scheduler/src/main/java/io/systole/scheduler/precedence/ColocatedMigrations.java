@@ -28,11 +28,12 @@ public record ColocatedMigrations(PlanDraft draft, Situation situation, Needs ne
     }
 
     private void add(Primitive dependant) {
+        MoveKind move = draft.moveOf(dependant);
         // Needs that apply only while the dependant is promoted are left out.
         for (Need need : needs.of(dependant))
             if (need.kind() == Need.Kind.COLOCATION && !need.whenPromoted())
                 for (Primitive partner : need.resource().primitives()) {
-                    if (draft.moveOf(dependant) instanceof MoveKind.Live(var from, var to, _))
+                    if (move instanceof MoveKind.Live(var from, var to, _))
                         add(dependant, from, to, partner, need);
                     else startAfterArrival(dependant, partner);
                 }

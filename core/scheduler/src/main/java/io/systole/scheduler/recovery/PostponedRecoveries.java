@@ -1,7 +1,6 @@
 package io.systole.scheduler.recovery;
 
 import io.systole.model.Task;
-import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -9,6 +8,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.need.Need;
 import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.PlannedAction;
@@ -35,22 +35,19 @@ public final class PostponedRecoveries {
     private PostponedRecoveries() {}
 
     /// Returns the stops and demotions.
-    ///
-    /// @param isRedefined whether a change of a resource's definition calls for a restart
-    public static Set<PlannedAction> of(
-            Situation situation,
-            Constraints constraints,
-            ActionPlan plan,
-            Predicate<Primitive> isRedefined) {
-        var needs = new Needs(constraints);
-        var running = new RunningResources(situation, constraints);
+    public static Set<PlannedAction> of(ImpactAnalysis analysis) {
+        Situation situation = analysis.situation();
+        ActionPlan plan = analysis.plan();
+        Needs needs = analysis.needs();
+        var running = new RunningResources(situation, analysis.constraints().all());
         // A resource restarts if it is redefined, or is active twice without a failure or a
         // migration that explains it.
         Predicate<Primitive> restarts =
-                isRedefined.or(it ->
-                        situation.of(it).active().size() > 1
-                                && !situation.of(it).failed()
-                                && situation.of(it).halfDone().isEmpty());
+                it ->
+                        analysis.isRedefined(it)
+                                || (situation.of(it).active().size() > 1
+                                        && !situation.of(it).failed()
+                                        && situation.of(it).halfDone().isEmpty());
         var postponed = new LinkedHashSet<PlannedAction>();
         // The first two cases. An unfinished migration is found by its stop on the source.
         for (PlannedAction sourceStop : plan.chosen())
