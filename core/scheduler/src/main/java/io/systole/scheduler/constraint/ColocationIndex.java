@@ -1,8 +1,12 @@
 package io.systole.scheduler.constraint;
 
+import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -14,7 +18,7 @@ final class ColocationIndex {
     private static final Comparator<Resource> BY_IMPORTANCE =
             Comparator.comparingInt(Resource::priority)
                     .reversed()
-                    .thenComparing(Comparator.comparingInt(Resource::kindRank).reversed())
+                    .thenComparing(Comparator.comparingInt(ColocationIndex::kindRank).reversed())
                     .thenComparing(Comparator.comparing(ColocationIndex::isPromotable).reversed())
                     .thenComparing(Resource::id);
 
@@ -30,22 +34,14 @@ final class ColocationIndex {
     private final List<List<Colocation>> withThis;
 
     ColocationIndex(int resources) {
-        thisWith = new ArrayList<>(resources);
-        withThis = new ArrayList<>(resources);
-        for (int i = 0; i < resources; i++) {
-            thisWith.add(List.of());
-            withThis.add(List.of());
-        }
+        thisWith = new ArrayList<>(Collections.nCopies(resources, List.of()));
+        withThis = new ArrayList<>(thisWith);
     }
 
-    private ColocationIndex(ColocationIndex other) {
+    /// Creates a copy that can be extended without changing the other index.
+    ColocationIndex(ColocationIndex other) {
         thisWith = new ArrayList<>(other.thisWith);
         withThis = new ArrayList<>(other.withThis);
-    }
-
-    /// Returns a copy that can be extended without changing this index.
-    ColocationIndex copy() {
-        return new ColocationIndex(this);
     }
 
     void add(Colocation colocation) {
@@ -85,5 +81,14 @@ final class ColocationIndex {
 
     private static boolean isPromotable(Resource resource) {
         return resource instanceof Clone clone && clone.isPromotable();
+    }
+
+    private static int kindRank(Resource resource) {
+        return switch (resource) {
+            case Primitive _ -> 0;
+            case Group _ -> 1;
+            case Clone _ -> 2;
+            case Bundle _ -> 3;
+        };
     }
 }

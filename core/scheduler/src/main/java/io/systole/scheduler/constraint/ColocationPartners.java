@@ -2,7 +2,6 @@ package io.systole.scheduler.constraint;
 
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.Collective;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -113,15 +112,11 @@ public final class ColocationPartners {
 
         private void collectFrom(Resource resource) {
             switch (resource) {
-                case Primitive primitive -> {
-                    addAsPacemaker(own(primitive));
-                    primitive.parent().ifPresent(this::collectFrom);
+                case Primitive _, Clone _ -> {
+                    addAsPacemaker(own(resource));
+                    resource.parent().ifPresent(this::collectFrom);
                 }
                 case Group group -> fromGroup(group);
-                case Clone clone -> {
-                    addAsPacemaker(own(clone));
-                    clone.parent().ifPresent(this::collectFrom);
-                }
                 case Bundle bundle -> {
                     if (actsForBundle(bundle)) addAsPacemaker(own(bundle));
                 }
@@ -171,12 +166,8 @@ public final class ColocationPartners {
             for (Bundle.Replica replica : bundle.replicas())
                 if (replica.container() == subject) return true;
             return bundle.isPromotable()
-                    && bundle.inner().filter(this::containsSubject).isPresent()
+                    && bundle.inner().filter(it -> it.includes(subject)).isPresent()
                     && progress.representsBundle(subject);
-        }
-
-        private boolean containsSubject(Collective inner) {
-            return inner.includes(subject);
         }
 
         private List<Colocation> own(Resource resource) {

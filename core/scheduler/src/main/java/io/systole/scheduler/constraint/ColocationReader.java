@@ -3,21 +3,21 @@ package io.systole.scheduler.constraint;
 import io.systole.cib.config.ConstraintDefinition.ColocationDefinition;
 import io.systole.cib.config.ResourceSet;
 import io.systole.model.LenientParser;
-import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.scheduler.inventory.ClusterOptions.Health;
 import io.systole.scheduler.inventory.Resource;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /// Reads `rsc_colocation` constraints, both pairs and resource sets, into [Colocation]s. As in Pacemaker, a
 /// colocation is dropped if its score is 0 or invalid, or if it names an unknown resource or role.
 final class ColocationReader {
     static final String DEFAULT_ATTRIBUTE = "#uname";
+
+    /// One side of a colocation, as written.
+    private record Side(String id, Optional<String> role) {}
 
     private final ConstraintTargets targets;
     private final Health health;
@@ -37,35 +37,24 @@ final class ColocationReader {
             readSets(definition, sets, score.get());
             return;
         }
-        var dependent = definition.attribute("rsc");
-        var primary = definition.attribute("with-rsc");
-        if (dependent.isEmpty() || primary.isEmpty()) return;
-        boolean manyDependents = !targets.membersOf(dependent.get()).isEmpty();
-        boolean manyPrimaries = !targets.membersOf(primary.get()).isEmpty();
+        var dependentId = definition.attribute("rsc");
+        var primaryId = definition.attribute("with-rsc");
+        if (dependentId.isEmpty() || primaryId.isEmpty()) return;
+        var dependent = new Side(dependentId.get(), definition.attribute("rsc-role"));
+        var primary = new Side(primaryId.get(), definition.attribute("with-rsc-role"));
+        boolean manyDependents = targets.isTagOrTemplate(dependent.id);
+        boolean manyPrimaries = targets.isTagOrTemplate(primary.id);
         // A tag or template stands for many resources. Pacemaker allows that for only one of the
         // two.
         if (manyDependents && manyPrimaries) return;
         if (manyDependents || manyPrimaries) {
-            var first = targets.setOf(dependent.get(), roleOf(definition, "rsc-role"));
-            var second = targets.setOf(primary.get(), roleOf(definition, "with-rsc-role"));
+            var first = targets.setOf(dependent.id, "role", dependent.role);
+            var second = targets.setOf(primary.id, "role", primary.role);
             readSets(definition, List.of(first, second), score.get());
         } else {
-            add(
-                    definition,
-                    targets.find(dependent.get()),
-                    targets.find(primary.get()),
-                    score.get(),
-                    definition.attribute("node-attribute").orElse(DEFAULT_ATTRIBUTE),
-                    RoleFilter.read(definition.attribute("rsc-role")),
-                    RoleFilter.read(definition.attribute("with-rsc-role")),
-                    /* influential= */ null);
+            String attribute = definition.attribute("node-attribute").orElse(DEFAULT_ATTRIBUTE);
+            add(definition, dependent, primary, score.get(), attribute, dependent);
         }
-    }
-
-    private static Map<String, String> roleOf(ColocationDefinition definition, String attribute) {
-        var attributes = new LinkedHashMap<String, String>();
-        definition.attribute(attribute).ifPresent(role -> attributes.put("role", role));
-        return attributes;
     }
 
     /// Parses a score, which may be a colour of node health. A missing score is 0, and an invalid one is empty.
@@ -90,48 +79,19 @@ final class ColocationReader {
         if (score.points() == 0 || !isSequential(set)) return;
         boolean reversed =
                 set.attribute("ordering").filter(word -> !word.equals("group")).isPresent();
-        var members = set.members();
+        var members = sidesOf(set);
         for (int i = 0; i < members.size(); i++) {
-            var member = targets.find(members.get(i));
-            if (member.isEmpty()) return;
+            var member = members.get(i);
+            if (targets.find(member.id).isEmpty()) return;
             if (score.isNegative()) {
-                for (int j = 0; j < i; j++)
-                    pair(
-                            definition,
-                            set,
-                            member,
-                            targets.find(members.get(j)),
-                            score,
-                            /* influential= */ member);
+                for (Side earlier : members.subList(0, i))
+                    add(definition, member, earlier, score, DEFAULT_ATTRIBUTE, member);
             } else if (i > 0) {
-                var before = targets.find(members.get(i - 1));
-                if (reversed)
-                    pair(definition, set, before, member, score, /* influential= */ member);
-                else pair(definition, set, member, before, score, /* influential= */ member);
+                var before = members.get(i - 1);
+                if (reversed) add(definition, before, member, score, DEFAULT_ATTRIBUTE, member);
+                else add(definition, member, before, score, DEFAULT_ATTRIBUTE, member);
             }
         }
-    }
-
-    /// Colocates two members of one set, both in the set's role.
-    ///
-    /// @param influential the later member, whose meta-attribute `critical` is the default of `influence`
-    private void pair(
-            ColocationDefinition definition,
-            ResourceSet set,
-            Optional<Resource> dependent,
-            Optional<Resource> primary,
-            Score score,
-            Optional<Resource> influential) {
-        var role = RoleFilter.read(set.attribute("role"));
-        add(
-                definition,
-                dependent,
-                primary,
-                score,
-                DEFAULT_ATTRIBUTE,
-                role,
-                role,
-                influential.orElse(null));
     }
 
     /// Colocates a set with the next one. A sequential set is represented by one member: its first as the dependent, and
@@ -141,32 +101,18 @@ final class ColocationReader {
             ResourceSet dependents,
             ResourceSet primaries,
             Score score) {
-        if (score.points() == 0) return;
-        var dependentRole = RoleFilter.read(dependents.attribute("role"));
-        var primaryRole = RoleFilter.read(primaries.attribute("role"));
-        for (String dependent :
-                isSequential(dependents) ? firstOf(dependents) : dependents.members()) {
-            for (String primary :
-                    isSequential(primaries) ? lastOf(primaries) : primaries.members()) {
-                add(
-                        definition,
-                        targets.find(dependent),
-                        targets.find(primary),
-                        score,
-                        DEFAULT_ATTRIBUTE,
-                        dependentRole,
-                        primaryRole,
-                        /* influential= */ null);
-            }
-        }
+        for (Side dependent : representatives(dependents, List::getFirst))
+            for (Side primary : representatives(primaries, List::getLast))
+                add(definition, dependent, primary, score, DEFAULT_ATTRIBUTE, dependent);
     }
 
-    private static List<String> firstOf(ResourceSet set) {
-        return set.members().isEmpty() ? List.of() : List.of(set.members().getFirst());
+    private static List<Side> representatives(ResourceSet set, Function<List<Side>, Side> end) {
+        var members = sidesOf(set);
+        return isSequential(set) && !members.isEmpty() ? List.of(end.apply(members)) : members;
     }
 
-    private static List<String> lastOf(ResourceSet set) {
-        return set.members().isEmpty() ? List.of() : List.of(set.members().getLast());
+    private static List<Side> sidesOf(ResourceSet set) {
+        return set.members().stream().map(id -> new Side(id, set.attribute("role"))).toList();
     }
 
     private static boolean isSequential(ResourceSet set) {
@@ -175,20 +121,22 @@ final class ColocationReader {
 
     /// Creates one colocation.
     ///
-    /// @param influential the resource whose meta-attribute `critical` is the default of `influence`; null for the
-    ///     dependent
+    /// @param influential the side whose meta-attribute `critical` is the default of `influence`: the dependent, but within
+    ///     a set the later member
     private void add(
             ColocationDefinition definition,
-            Optional<Resource> dependent,
-            Optional<Resource> primary,
+            Side dependentSide,
+            Side primarySide,
             Score score,
             String attribute,
-            Optional<Role> dependentRole,
-            Optional<Role> primaryRole,
-            @Nullable Resource influential) {
+            Side influential) {
+        var dependent = targets.find(dependentSide.id);
+        var primary = targets.find(primarySide.id);
+        var dependentRole = RoleFilter.read(dependentSide.role);
+        var primaryRole = RoleFilter.read(primarySide.role);
         if (score.points() == 0 || dependent.isEmpty() || primary.isEmpty()) return;
         if (dependentRole.isEmpty() || primaryRole.isEmpty()) return;
-        Resource deciding = influential == null ? dependent.get() : influential;
+        Resource deciding = targets.find(influential.id).orElseThrow();
         boolean influence =
                 definition
                         .attribute("influence")

@@ -29,20 +29,18 @@ final class ConstraintTargets {
     private final Map<String, List<String>> templates = new HashMap<>();
     private final Map<String, List<String>> tags = new HashMap<>();
 
-    ConstraintTargets(Inventory inventory, Situation situation) {
-        for (Resource resource : inventory.topLevel()) enter(resource, situation);
+    ConstraintTargets(Situation situation) {
+        Inventory inventory = situation.inventory();
+        for (Resource top : inventory.topLevel())
+            top.forEachDownwards(it -> {
+                resources.putIfAbsent(it.id(), it);
+                situation.of(it).historyId().ifPresent(id -> resources.putIfAbsent(id, it));
+            });
         Configuration configuration = inventory.cib().configuration();
         for (String template : configuration.templates())
             templates.put(template, new ArrayList<>());
         for (ResourceDefinition definition : configuration.resources()) enterTemplates(definition);
         for (Tag tag : configuration.tags()) tags.putIfAbsent(tag.id(), tag.references());
-    }
-
-    /// Indexes the resource and its descendants by their ids, and by their names in the histories.
-    private void enter(Resource resource, Situation situation) {
-        resources.putIfAbsent(resource.id(), resource);
-        situation.of(resource).historyId().ifPresent(id -> resources.putIfAbsent(id, resource));
-        for (Resource child : resource.children()) enter(child, situation);
     }
 
     /// Adds each primitive in the definition to the members of its template.
@@ -70,14 +68,24 @@ final class ConstraintTargets {
     }
 
     /// Returns the members of a template or tag; empty if the id is unknown or that of a resource.
-    List<String> membersOf(String id) {
+    private List<String> membersOf(String id) {
         if (resources.containsKey(id)) return List.of();
         List<String> members = templates.get(id);
         return members != null ? members : tags.getOrDefault(id, List.of());
     }
 
-    boolean isKnown(String id) {
-        return resources.containsKey(id) || !membersOf(id).isEmpty();
+    boolean isTagOrTemplate(String id) {
+        return !membersOf(id).isEmpty();
+    }
+
+    private boolean isKnown(String id) {
+        return resources.containsKey(id) || isTagOrTemplate(id);
+    }
+
+    /// Returns the members of a template or tag, or else the id itself.
+    List<String> expand(String id) {
+        List<String> members = membersOf(id);
+        return members.isEmpty() ? List.of(id) : members;
     }
 
     /// Replaces templates and tags in sets by their members. If any id is unknown, nothing is replaced: the caller then
@@ -88,11 +96,7 @@ final class ConstraintTargets {
         var expanded = new ArrayList<ResourceSet>();
         for (ResourceSet set : sets) {
             Set<String> members = new LinkedHashSet<>();
-            for (String member : set.members()) {
-                List<String> named = membersOf(member);
-                if (named.isEmpty()) members.add(member);
-                else members.addAll(named);
-            }
+            for (String member : set.members()) members.addAll(expand(member));
             expanded.add(new ResourceSet(set.attributes(), List.copyOf(members)));
         }
         return expanded;
@@ -100,11 +104,13 @@ final class ConstraintTargets {
 
     /// Wraps the id from an attribute such as `rsc` in a resource set. A template or tag gives a non-sequential set of its
     /// members, and a resource gives a set of one.
-    ResourceSet setOf(String id, Map<String, String> attributes) {
-        List<String> members = membersOf(id);
-        var all = new LinkedHashMap<>(attributes);
-        if (!members.isEmpty()) all.put("sequential", "false");
+    ///
+    /// @param attribute the attribute of the set that gets the value, if there is one
+    ResourceSet setOf(String id, String attribute, Optional<String> value) {
+        var all = new LinkedHashMap<String, String>();
+        value.ifPresent(it -> all.put(attribute, it));
+        if (isTagOrTemplate(id)) all.put("sequential", "false");
         all.put("id", id);
-        return new ResourceSet(all, members.isEmpty() ? List.of(id) : members);
+        return new ResourceSet(all, expand(id));
     }
 }

@@ -25,13 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// All constraints of a CIB, configured and implied, resolved to resources and nodes. [#resolve] builds them once, and placement
 /// and action planning read them.
 public final class Constraints {
-    private final List<Ordering> orderings;
+    private final List<Ordering> orderings = new ArrayList<>();
+    private final List<Colocation> configuredColocations = new ArrayList<>();
     private final List<Location> locations;
     private final List<List<Location>> locationsByResource;
     private final ColocationIndex colocations;
@@ -49,35 +49,46 @@ public final class Constraints {
     private final Map<String, OnMove> onMove = new HashMap<>();
 
     private final Situation situation;
-    private final Supplier<TieGraph> graph;
     private @Nullable StorageTies storage;
 
-    private Constraints(
-            Situation situation,
-            List<Ordering> orderings,
-            List<Colocation> configuredColocations,
-            List<Location> locations,
-            ColocationIndex colocations,
-            TicketReader tickets) {
-        this.orderings = new ArrayList<>(orderings);
+    /// Reads the configured constraints, and those that node health and negative colocations imply.
+    private Constraints(Situation situation) {
+        var inventory = situation.inventory();
         this.situation = situation;
-        this.graph =
-                () ->
-                        new TieGraph(
-                                situation.inventory(),
-                                orderings,
-                                configuredColocations,
-                                this::onMove);
-        this.locations = List.copyOf(locations);
-        this.locationsByResource = byResource(situation.inventory().all().size(), locations);
-        this.colocations = colocations;
+        this.colocations = new ColocationIndex(inventory.all().size());
+        this.afterPlacement = new ColocationPartners(colocations, ColocationPartners.Progress.DONE);
+        var targets = new ConstraintTargets(situation);
+        var found = new ArrayList<Location>();
+        var locationReader = new LocationReader(situation, targets, found::add);
+        var orderReader = new OrderReader(targets, inventory.cib().pacemaker(), orderings::add);
+        var tickets = new TicketReader(situation, targets);
+        var colocationReader =
+                new ColocationReader(targets, inventory.options().health(), this::addConfigured);
+        NodeHealthReader.read(inventory, found::add);
+        for (ConstraintDefinition definition : inventory.cib().configuration().constraints()) {
+            if (definition instanceof OrderDefinition it) onMove.put(it.id(), OnMove.of(it));
+            if (definition.id().isEmpty()) continue;
+            switch (definition) {
+                case LocationDefinition location -> locationReader.read(location);
+                case ColocationDefinition colocation -> colocationReader.read(colocation);
+                case OrderDefinition order -> orderReader.read(order);
+                case TicketDefinition ticket -> tickets.read(ticket);
+            }
+        }
+        this.locations = List.copyOf(found.reversed());
+        this.locationsByResource = byResource(inventory.all().size(), locations);
         this.ticketEffects = List.copyOf(tickets.effects);
         this.demands = List.copyOf(tickets.demands);
         this.unpromotable = tickets.unpromotable;
         for (TicketEffect effect : ticketEffects)
             if (effect instanceof TicketEffect.Freeze(var primitive, _))
                 frozenByTicket.add(primitive);
-        this.afterPlacement = new ColocationPartners(colocations, ColocationPartners.Progress.DONE);
+    }
+
+    private void addConfigured(Colocation colocation) {
+        colocations.add(colocation);
+        configuredColocations.add(colocation);
+        if (colocation.score().isMinusInfinity()) orderings.addAll(SeparationOrders.of(colocation));
     }
 
     /// Reads the configured constraints, and adds those implied by node health, groups, containers and negative
@@ -88,49 +99,10 @@ public final class Constraints {
 
     /// @param policy decides whether the missing ties to storage are supplied
     public static Constraints resolve(Inventory inventory, Situation situation, Policy policy) {
-        var targets = new ConstraintTargets(inventory, situation);
-        var locations = new ArrayList<Location>();
-        var orderings = new ArrayList<Ordering>();
-        var configuredColocations = new ArrayList<Colocation>();
-        var colocations = new ColocationIndex(inventory.all().size());
-        var locationReader = new LocationReader(inventory, situation, targets, locations::add);
-        var orderReader = new OrderReader(targets, inventory.cib().pacemaker(), orderings::add);
-        var ticketReader = new TicketReader(inventory, situation, targets);
-        var colocationReader =
-                new ColocationReader(
-                        targets,
-                        inventory.options().health(),
-                        colocation -> {
-                            colocations.add(colocation);
-                            configuredColocations.add(colocation);
-                            if (colocation.score().isMinusInfinity())
-                                orderings.addAll(SeparationOrders.of(colocation));
-                        });
-
-        NodeHealthReader.read(inventory, locations::add);
-        for (ConstraintDefinition definition : inventory.cib().configuration().constraints()) {
-            if (definition.id().isEmpty()) continue;
-            switch (definition) {
-                case LocationDefinition location -> locationReader.read(location);
-                case ColocationDefinition colocation -> colocationReader.read(colocation);
-                case OrderDefinition order -> orderReader.read(order);
-                case TicketDefinition ticket -> ticketReader.read(ticket);
-            }
-        }
-        var constraints =
-                new Constraints(
-                        situation,
-                        orderings,
-                        configuredColocations,
-                        locations.reversed(),
-                        colocations,
-                        ticketReader);
-        for (ConstraintDefinition definition : inventory.cib().configuration().constraints())
-            if (definition instanceof OrderDefinition order)
-                constraints.onMove.put(order.id(), OnMove.of(order));
+        var constraints = new Constraints(situation);
         if (policy.has(Behavior.TIE_TO_STORAGE) && StorageTies.mayExistIn(inventory)) {
             var supplied = new ArrayList<Ordering>();
-            constraints.storage().supply(supplied::add, colocations::add);
+            constraints.storage().supply(supplied::add, constraints.colocations::add);
             // They come first, because a weaker ordering of the same actions would hide them.
             constraints.orderings.addAll(0, supplied);
         }
@@ -141,7 +113,7 @@ public final class Constraints {
                         primitive ->
                                 situation.of(primitive).managed()
                                         && !constraints.isFrozen(primitive),
-                        colocations::add);
+                        constraints.colocations::add);
         for (Resource resource : inventory.topLevel()) implied.of(resource);
         return constraints;
     }
@@ -164,12 +136,15 @@ public final class Constraints {
     }
 
     public StorageTies storage() {
-        if (storage == null)
+        if (storage == null) {
+            // No ordering has been supplied yet, because only the ties supply them.
+            var graph =
+                    new TieGraph(
+                            situation.inventory(), orderings, configuredColocations, this::onMove);
             storage =
                     new StorageTies(
-                            situation,
-                            graph.get(),
-                            (resource, node) -> isBanned(resource, node, Role.PROMOTED));
+                            situation, graph, (it, node) -> isBanned(it, node, Role.PROMOTED));
+        }
         return storage;
     }
 
@@ -210,7 +185,7 @@ public final class Constraints {
     ///
     /// @param progress reports how far placement has come, on which it depends whether some colocations count
     public ColocationPartners partners(ColocationPartners.Progress progress) {
-        return new ColocationPartners(colocations.copy(), progress);
+        return new ColocationPartners(new ColocationIndex(colocations), progress);
     }
 
     /// Returns all location constraints, the last one in the CIB first. They are applied in this order, as in Pacemaker.
@@ -250,7 +225,12 @@ public final class Constraints {
     /// Returns the connection to the remote or guest node to which the resource is confined. A resource is confined if its
     /// meta-attribute `container` names that connection, or the VM or container of that guest node.
     public static Optional<Primitive> confiningConnection(Primitive primitive) {
-        return ImpliedColocations.confiningConnection(primitive);
+        if (primitive.isConnection() || primitive.launcher().isEmpty()) return Optional.empty();
+        Primitive launcher = primitive.launcher().get();
+        if (launcher.isConnection()) return Optional.of(launcher);
+        for (Primitive inside : launcher.launched())
+            if (inside.isConnection()) return Optional.of(inside);
+        return Optional.empty();
     }
 
     /// Returns the fencing demanded because of lost tickets, in configuration order.

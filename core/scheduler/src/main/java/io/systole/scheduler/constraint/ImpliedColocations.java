@@ -6,9 +6,6 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -30,7 +27,7 @@ final class ImpliedColocations {
         switch (resource) {
             case Primitive primitive -> colocateWithLauncher(primitive);
             case Group group -> ofGroup(group);
-            case Clone clone -> ofClone(clone);
+            case Clone clone -> clone.children().forEach(this::of);
             case Bundle bundle -> ofBundle(bundle);
         }
     }
@@ -49,15 +46,6 @@ final class ImpliedColocations {
             }
             previous = member;
         }
-    }
-
-    private void ofClone(Clone clone) {
-        var instances = new ArrayList<>(clone.children());
-        // Pacemaker visits the instances of an ordered clone by their numbers.
-        if (clone.copies().ordered())
-            instances.sort(
-                    Comparator.comparingInt(instance -> instance.instanceNumber().orElse(0)));
-        for (Resource instance : instances) of(instance);
     }
 
     private void ofBundle(Bundle bundle) {
@@ -83,7 +71,7 @@ final class ImpliedColocations {
     /// it runs on that node and not beside the launcher.
     private void colocateWithLauncher(Primitive primitive) {
         if (!isManaged.test(primitive) || primitive.launcher().isEmpty()) return;
-        if (confiningConnection(primitive).isPresent()) return;
+        if (Constraints.confiningConnection(primitive).isPresent()) return;
         boolean isBundleConnection = primitive.isConnection() && primitive.isBundled();
         add(
                 "#resource-with-container",
@@ -91,16 +79,6 @@ final class ImpliedColocations {
                 primitive.launcher().get(),
                 isBundleConnection ? BUNDLE_CONNECTION : Score.INFINITY,
                 /* influence= */ true);
-    }
-
-    /// Returns the connection to the remote or guest node to which the resource's launcher confines it, if there is one.
-    static Optional<Primitive> confiningConnection(Primitive primitive) {
-        if (primitive.isConnection() || primitive.launcher().isEmpty()) return Optional.empty();
-        Primitive launcher = primitive.launcher().get();
-        if (launcher.isConnection()) return Optional.of(launcher);
-        for (Primitive inside : launcher.launched())
-            if (inside.isConnection()) return Optional.of(inside);
-        return Optional.empty();
     }
 
     /// Adds a colocation that applies in any role.

@@ -28,12 +28,8 @@ final class LocationReader {
     private final ConstraintTargets targets;
     private final Consumer<Location> found;
 
-    LocationReader(
-            Inventory inventory,
-            Situation situation,
-            ConstraintTargets targets,
-            Consumer<Location> found) {
-        this.inventory = inventory;
+    LocationReader(Situation situation, ConstraintTargets targets, Consumer<Location> found) {
+        this.inventory = situation.inventory();
         this.situation = situation;
         this.targets = targets;
         this.found = found;
@@ -41,40 +37,28 @@ final class LocationReader {
 
     void read(LocationDefinition definition) {
         var sets = targets.expand(definition.sets());
-        if (!sets.isEmpty()) readSets(definition, sets);
-        else {
-            definition.attribute("rsc").ifPresent(id -> readNamed(definition, id));
+        for (ResourceSet set : sets)
+            if (!readMembers(definition, set.attributes(), set.members())) return;
+        if (sets.isEmpty()) {
+            definition
+                    .attribute("rsc")
+                    .ifPresent(id -> readMembers(definition, Map.of(), targets.expand(id)));
             definition
                     .attribute("rsc-pattern")
                     .ifPresent(pattern -> readPattern(definition, pattern));
         }
     }
 
-    /// Reads a location for an id. A tag or template stands for the set of its members.
-    private void readNamed(LocationDefinition definition, String id) {
-        if (!targets.membersOf(id).isEmpty()) {
-            readSets(definition, List.of(targets.setOf(id, Map.of())));
-        } else {
-            targets.find(id)
-                    .ifPresent(it ->
-                            locate(
-                                    definition,
-                                    definition.attributes(),
-                                    it,
-                                    /* groups= */ List.of()));
+    /// Reads a location for each member of a set, tag or template, or for a single resource. Returns false at an unknown one.
+    /// That ends the reading, but the earlier members keep their locations.
+    private boolean readMembers(
+            LocationDefinition definition, Map<String, String> own, List<String> members) {
+        for (String member : members) {
+            var resource = targets.find(member);
+            if (resource.isEmpty()) return false;
+            locate(definition, own, resource.get(), /* groups= */ List.of());
         }
-    }
-
-    /// Reads a location for each member of the sets. An unknown member ends the reading, but the earlier members keep their
-    /// locations.
-    private void readSets(LocationDefinition definition, List<ResourceSet> sets) {
-        for (ResourceSet set : sets) {
-            for (String member : set.members()) {
-                var resource = targets.find(member);
-                if (resource.isEmpty()) return;
-                locate(definition, set.attributes(), resource.get(), /* groups= */ List.of());
-            }
-        }
+        return true;
     }
 
     private void readPattern(LocationDefinition definition, String text) {
@@ -83,8 +67,7 @@ final class LocationReader {
         for (Resource resource : inventory.topLevel()) {
             pattern.get()
                     .match(resource.id())
-                    .ifPresent(groups ->
-                            locate(definition, definition.attributes(), resource, groups));
+                    .ifPresent(groups -> locate(definition, Map.of(), resource, groups));
         }
     }
 

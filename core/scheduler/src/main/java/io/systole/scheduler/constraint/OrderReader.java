@@ -14,7 +14,6 @@ import io.systole.scheduler.constraint.Ordering.Pair;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Resource;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -69,17 +68,10 @@ final class OrderReader {
         var then = definition.attribute("then");
         if (first.isEmpty() || then.isEmpty()) return;
         // A tag or a template stands for all its members, and is read as a set.
-        boolean namesTagOrTemplate =
-                !targets.membersOf(first.get()).isEmpty()
-                        || !targets.membersOf(then.get()).isEmpty();
-        if (namesTagOrTemplate) {
-            new Sets(definition, kind, symmetric)
-                    .read(
-                            List.of(
-                                    targets.setOf(
-                                            first.get(), actionOf(definition, "first-action")),
-                                    targets.setOf(
-                                            then.get(), actionOf(definition, "then-action"))));
+        if (targets.isTagOrTemplate(first.get()) || targets.isTagOrTemplate(then.get())) {
+            var firsts = targets.setOf(first.get(), "action", definition.attribute("first-action"));
+            var thens = targets.setOf(then.get(), "action", definition.attribute("then-action"));
+            new Sets(definition, kind, symmetric).read(List.of(firsts, thens));
         } else {
             readPair(
                     definition,
@@ -88,12 +80,6 @@ final class OrderReader {
                     kind,
                     symmetric);
         }
-    }
-
-    private static Map<String, String> actionOf(OrderDefinition definition, String attribute) {
-        var attributes = new LinkedHashMap<String, String>();
-        definition.attribute(attribute).ifPresent(action -> attributes.put("action", action));
-        return attributes;
     }
 
     private void readPair(
@@ -118,9 +104,7 @@ final class OrderReader {
                                 .isPresent();
         Force force = restarts ? Force.RESTARTING : kind.forward(symmetric);
         if (minimum > 0) {
-            var instances = new ArrayList<Event>();
-            for (Resource instance : first.get().children())
-                instances.add(new Event(instance, firstTask));
+            var instances = eventsOf(first.get().children(), firstTask);
             String pseudoAction = "clone-one-or-more:" + definition.id();
             found.accept(
                     new AtLeast(
@@ -177,6 +161,10 @@ final class OrderReader {
         return configured.flatMap(LenientParser::bool).orElse(true);
     }
 
+    private static List<Event> eventsOf(List<Resource> resources, TaskName task) {
+        return resources.stream().map(resource -> new Event(resource, task)).toList();
+    }
+
     private enum Direction {
         FORWARD,
         INVERSE
@@ -220,34 +208,22 @@ final class OrderReader {
                                     .or(() -> definition.attribute("symmetrical")),
                             ownKind);
             TaskName task = TaskName.of(set.attribute("action", "start"));
-            order(members.get(), task, ownKind, ownSymmetry, isSequentialInside(set));
-            return true;
-        }
-
-        private void order(
-                List<Resource> members,
-                TaskName task,
-                Kind ownKind,
-                boolean ownSymmetry,
-                boolean sequential) {
+            var events = eventsOf(members.get(), task);
             if (ownKind == Kind.SERIALIZE) {
-                for (int i = 0; i < members.size(); i++)
-                    for (int j = i + 1; j < members.size(); j++)
-                        pair(members.get(i), task, members.get(j), task, Force.SERIALIZE);
-                return;
+                for (int i = 0; i < events.size(); i++)
+                    for (int j = i + 1; j < events.size(); j++)
+                        pair(events.get(i), events.get(j), Force.SERIALIZE);
+                return true;
             }
-            if (!sequential) return;
-            for (int i = 1; i < members.size(); i++)
-                pair(members.get(i - 1), task, members.get(i), task, ownKind.forward(ownSymmetry));
+            if (!set.attribute("sequential").flatMap(LenientParser::bool).orElse(true)) return true;
+            for (int i = 1; i < events.size(); i++)
+                pair(events.get(i - 1), events.get(i), ownKind.forward(ownSymmetry));
             var inverted = task.inverse();
-            if (!ownSymmetry || inverted.isEmpty()) return;
-            for (int i = 1; i < members.size(); i++)
-                pair(
-                        members.get(i),
-                        inverted.get(),
-                        members.get(i - 1),
-                        inverted.get(),
-                        ownKind.inverse());
+            if (!ownSymmetry || inverted.isEmpty()) return true;
+            var inverses = eventsOf(members.get(), inverted.get());
+            for (int i = 1; i < inverses.size(); i++)
+                pair(inverses.get(i), inverses.get(i - 1), ownKind.inverse());
+            return true;
         }
 
         /// Orders one set after another. Returns false if a set contains an unknown resource.
@@ -276,7 +252,7 @@ final class OrderReader {
             boolean isForward = direction == Direction.FORWARD;
             for (Resource one : ends(first, firsts.get(), /* last= */ isForward))
                 for (Resource other : ends(then, thens.get(), /* last= */ !isForward))
-                    pair(one, firstTask.get(), other, thenTask.get(), force);
+                    pair(new Event(one, firstTask.get()), new Event(other, thenTask.get()), force);
             return true;
         }
 
@@ -302,10 +278,6 @@ final class OrderReader {
             return direction == Direction.FORWARD ? Optional.of(task) : task.inverse();
         }
 
-        private static List<Event> eventsOf(List<Resource> resources, TaskName task) {
-            return resources.stream().map(resource -> new Event(resource, task)).toList();
-        }
-
         private Optional<List<Resource>> resourcesOf(ResourceSet set) {
             var resources = new ArrayList<Resource>();
             for (String member : set.members()) {
@@ -316,18 +288,8 @@ final class OrderReader {
             return Optional.of(resources);
         }
 
-        private static boolean isSequentialInside(ResourceSet set) {
-            return set.attribute("sequential").flatMap(LenientParser::bool).orElse(true);
-        }
-
-        private void pair(
-                Resource first, TaskName firstTask, Resource then, TaskName thenTask, Force force) {
-            found.accept(
-                    new Pair(
-                            definition.id(),
-                            new Event(first, firstTask),
-                            new Event(then, thenTask),
-                            force));
+        private void pair(Event first, Event then, Force force) {
+            found.accept(new Pair(definition.id(), first, then, force));
         }
     }
 }

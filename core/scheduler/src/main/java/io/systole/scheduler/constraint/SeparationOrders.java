@@ -12,41 +12,27 @@ import java.util.List;
 
 /// Orders resources that must not run together: one leaves a node before the other starts there.
 final class SeparationOrders {
+    private record Side(Resource resource, Role role) {}
+
     private SeparationOrders() {}
 
     static List<Ordering> of(Colocation colocation) {
+        var dependent = new Side(colocation.dependent(), colocation.dependentRole());
+        var primary = new Side(colocation.primary(), colocation.primaryRole());
         var orderings = new ArrayList<Ordering>();
-        order(
-                orderings,
-                colocation.id(),
-                colocation.dependent(),
-                colocation.dependentRole(),
-                colocation.primary(),
-                colocation.primaryRole());
-        order(
-                orderings,
-                colocation.id(),
-                colocation.primary(),
-                colocation.primaryRole(),
-                colocation.dependent(),
-                colocation.dependentRole());
+        order(orderings, colocation.id(), dependent, primary);
+        order(orderings, colocation.id(), primary, dependent);
         return orderings;
     }
 
-    private static void order(
-            List<Ordering> orderings,
-            String id,
-            Resource leaving,
-            Role leavingRole,
-            Resource coming,
-            Role comingRole) {
-        for (TaskName leave : leave(leavingRole))
-            for (TaskName come : come(comingRole))
+    private static void order(List<Ordering> orderings, String id, Side leaving, Side coming) {
+        for (TaskName leave : leave(leaving.role))
+            for (TaskName come : come(coming.role))
                 orderings.add(
                         new Pair(
                                 id,
-                                new Event(leaving, leave),
-                                new Event(coming, come),
+                                new Event(leaving.resource, leave),
+                                new Event(coming.resource, come),
                                 Force.LEAVE_BEFORE_COME));
     }
 

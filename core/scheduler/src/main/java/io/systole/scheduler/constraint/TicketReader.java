@@ -4,7 +4,6 @@ import io.systole.cib.config.ConstraintDefinition.TicketDefinition;
 import io.systole.cib.config.ResourceSet;
 import io.systole.cib.status.TicketState;
 import io.systole.model.Role;
-import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -21,7 +20,6 @@ import java.util.Optional;
 /// Reads `rsc_ticket`, and determines the immediate effects of tickets that this site doesn't hold, or holds in
 /// standby.
 final class TicketReader {
-    private final Inventory inventory;
     private final Situation situation;
     private final ConstraintTargets targets;
     private final Map<String, TicketState> tickets = new HashMap<>();
@@ -35,11 +33,10 @@ final class TicketReader {
     /// Resources that must not be promoted, as named by the constraints, with the ticket that they lack.
     final Map<Resource, String> unpromotable = new HashMap<>();
 
-    TicketReader(Inventory inventory, Situation situation, ConstraintTargets targets) {
-        this.inventory = inventory;
+    TicketReader(Situation situation, ConstraintTargets targets) {
         this.situation = situation;
         this.targets = targets;
-        for (TicketState state : inventory.cib().status().tickets())
+        for (TicketState state : situation.inventory().cib().status().tickets())
             tickets.putIfAbsent(state.id(), state);
     }
 
@@ -74,14 +71,10 @@ final class TicketReader {
             return;
         }
         var role = RoleFilter.read(definition.attribute("rsc-role"));
-        definition
-                .attribute("rsc")
-                .ifPresent(id -> {
-                    for (String member : targets.setOf(id, /* attributes= */ Map.of()).members())
-                        targets.find(member)
-                                .ifPresent(resource ->
-                                        apply(definition, ticket.get(), resource, role));
-                });
+        var id = definition.attribute("rsc");
+        if (id.isEmpty()) return;
+        for (String member : targets.expand(id.get()))
+            targets.find(member).ifPresent(it -> apply(definition, ticket.get(), it, role));
     }
 
     /// Applies the constraint to one resource.
@@ -112,7 +105,7 @@ final class TicketReader {
     private LossPolicy policyOf(TicketDefinition definition, Role role) {
         return switch (definition.attribute("loss-policy", "").toLowerCase(Locale.ROOT)) {
             case "fence" ->
-                    inventory.options().fencingEnabled() ? LossPolicy.FENCE : LossPolicy.STOP;
+                    situation.options().fencingEnabled() ? LossPolicy.FENCE : LossPolicy.STOP;
             case "freeze" -> LossPolicy.FREEZE;
             case "demote" -> LossPolicy.DEMOTE;
             case "stop" -> LossPolicy.STOP;
