@@ -7,7 +7,6 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnFail;
-import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.Comparator;
 import java.util.List;
@@ -32,18 +31,16 @@ public record SuspectedCrash(Primitive vm, Node node, Interval monitor) {
                 .map(OperationDefinition::interval)
                 .filter(it -> history.lastOf(it).isPresent())
                 .map(it -> new SuspectedCrash(vm, node, it))
-                .filter(it -> it.options(inventory).onFail(/* managed= */ true) != OnFail.IGNORE)
+                .filter(it -> it.onFail(inventory) != OnFail.IGNORE)
                 .min(Comparator.comparingLong(it -> it.monitor.millis()))
-                .filter(it -> !it.endangersHost(inventory) && !it.wasRefuted(inventory, history));
+                .filter(it ->
+                        it.onFail(inventory) != OnFail.FENCE && !it.wasRefuted(inventory, history));
     }
 
-    private OperationOptions options(InventoryBuilder inventory) {
-        return OperationOptions.of(inventory, vm, Task.MONITOR, monitor, Optional.of(node));
-    }
-
-    private boolean endangersHost(InventoryBuilder inventory) {
-        return options(inventory).onFail(/* managed= */ true) == OnFail.FENCE
-                || options(inventory).failureResetsHost(inventory.options());
+    private OnFail onFail(InventoryBuilder inventory) {
+        return inventory
+                .operation(vm, Task.MONITOR, monitor, Optional.of(node))
+                .onFail(/* managed= */ true);
     }
 
     /// Whether the monitor has contradicted such a report lately. The host renews its report after each result, so a

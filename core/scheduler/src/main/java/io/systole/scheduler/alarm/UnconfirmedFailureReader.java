@@ -146,8 +146,7 @@ public final class UnconfirmedFailureReader {
     /// Whether the monitor is repeated. A repetition restarts the monitor, so one whose timing is set by `interval-origin` or
     /// `start-delay` is repeated only if it has raised an alarm. One whose failure would reset the host is never repeated.
     private boolean isRepeated(Interval monitor) {
-        var options =
-                OperationOptions.of(inventory, resource, Task.MONITOR, monitor, Optional.of(node));
+        var options = inventory.operation(resource, Task.MONITOR, monitor, Optional.of(node));
         if (options.failureResetsHost(inventory.options())) return false;
         boolean isDelayed =
                 options.meta().containsKey("interval-origin")
@@ -176,8 +175,7 @@ public final class UnconfirmedFailureReader {
     /// and an ignored failure needs no confirmation.
     private boolean mayWait(HistoryEntry failure) {
         var options =
-                OperationOptions.of(
-                        inventory, resource, Task.MONITOR, failure.interval(), Optional.of(node));
+                inventory.operation(resource, Task.MONITOR, failure.interval(), Optional.of(node));
         return monitors.contains(failure.interval()) && mayWait(options);
     }
 

@@ -64,9 +64,4 @@ public final class Bundle extends Collective {
     void setInner(Clone clone) {
         inner = Optional.of(clone);
     }
-
-    @Override
-    public int kindRank() {
-        return 3;
-    }
 }

@@ -52,10 +52,4 @@ public final class Clone extends Collective {
     public String childId() {
         return children().getFirst().baseId();
     }
-
-    /// Returns the rank by which Pacemaker sorts resources: 0 primitive, 1 group, 2 clone, 3 bundle.
-    @Override
-    public int kindRank() {
-        return 2;
-    }
 }

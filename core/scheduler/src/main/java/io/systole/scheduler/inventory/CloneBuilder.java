@@ -53,7 +53,7 @@ final class CloneBuilder {
         meta.putIfAbsent("resource-stickiness", "1");
         meta.put("globally-unique", Boolean.toString(asksForUnique));
 
-        int index = inventoryBuilder.resources().nextIndex();
+        int index = inventoryBuilder.nextIndex();
         var place = new ResourceBuilder.Place(parent, OptionalInt.empty(), /* removed= */ false);
         var clone = new Clone(index, definition, place, meta, options, copies, forcedAnonymous);
         inventoryBuilder.register(clone);

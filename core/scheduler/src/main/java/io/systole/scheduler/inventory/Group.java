@@ -43,10 +43,4 @@ public final class Group extends Collective {
     public Primitive last() {
         return (Primitive) children().getLast();
     }
-
-    /// Returns the rank by which Pacemaker sorts resources: 0 primitive, 1 group, 2 clone, 3 bundle.
-    @Override
-    public int kindRank() {
-        return 1;
-    }
 }

@@ -6,14 +6,19 @@ import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.rule.RuleContext;
 import io.systole.cib.rule.RuleContext.Changes;
 import io.systole.cib.status.ResourceHistory;
+import io.systole.model.Interval;
 import io.systole.model.Policy;
 import io.systole.model.Score;
+import io.systole.model.TaskName;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Builds the [Inventory] from the configuration in a CIB. Nodes and resources can still be added while the histories are read.
@@ -27,11 +32,14 @@ public final class InventoryBuilder {
     private final NextChange ruleChanges;
     private final ClusterOptions options;
     private final NodeRegistry nodes;
-    private final ResourceRegistry resources;
+    private final List<Resource> all = new ArrayList<>();
+    private final List<Resource> topLevel = new ArrayList<>();
+    private final Map<String, List<Resource>> byId = new HashMap<>();
     private final Parameters parameters;
     private final OperationTable operations;
     private final ResourceBuilder builder;
     private final List<CopyLimit> copyLimits = new ArrayList<>();
+    private boolean hasFenceResource;
 
     private InventoryBuilder(Cib cib, Instant now, Policy policy) {
         this.cib = cib;
@@ -42,7 +50,6 @@ public final class InventoryBuilder {
         var context = RuleContext.at(now, ruleChanges);
         this.options = ClusterOptionsReader.read(cib, context, now);
         this.nodes = new NodeRegistry(cib, options, context);
-        this.resources = new ResourceRegistry();
         this.parameters = new Parameters(context);
         this.operations = new OperationTable(cib, options, parameters, context);
         this.builder = new ResourceBuilder(this, context, parameters);
@@ -60,24 +67,22 @@ public final class InventoryBuilder {
         var guestConnections = GuestNodes.find(cib, nodes);
         for (var definition : cib.configuration().resources()) builder.topLevel(definition);
         for (var connection : guestConnections) builder.topLevel(connection);
-        for (Resource resource : resources.topLevel()) resolveLaunchers(resource);
-        for (Resource resource : resources.topLevel()) {
+        forEachPrimitive(this::resolveLauncher);
+        for (Resource resource : topLevel) {
             if (resource instanceof Primitive primitive && primitive.isConnection())
                 link(primitive);
         }
-        resources.mutableTopLevel().sort(Comparator.comparingInt(Resource::priority).reversed());
+        topLevel.sort(Comparator.comparingInt(Resource::priority).reversed());
     }
 
-    /// Gives each primitive its launcher: the VM or container that its meta-attribute `container` names.
-    private void resolveLaunchers(Resource resource) {
-        resource.forEachPrimitive(primitive -> {
-            if (primitive.launcher().isPresent()) return;
-            primitive
-                    .meta("container")
-                    .filter(id -> !id.equals(primitive.id()))
-                    .flatMap(this::primitive)
-                    .ifPresent(primitive::setLauncher);
-        });
+    /// Gives the primitive its launcher: the VM or container that its meta-attribute `container` names.
+    private void resolveLauncher(Primitive primitive) {
+        if (primitive.launcher().isPresent()) return;
+        primitive
+                .meta("container")
+                .filter(id -> !id.equals(primitive.id()))
+                .flatMap(this::primitive)
+                .ifPresent(primitive::setLauncher);
     }
 
     /// Links a connection to the node of the same name, if there is one.
@@ -161,37 +166,51 @@ public final class InventoryBuilder {
 
     /// Top-level resources so far: by descending priority, those found in history last.
     public List<Resource> topLevel() {
-        return resources.topLevel();
+        return Collections.unmodifiableList(topLevel);
+    }
+
+    /// Calls the action for every primitive so far, in the order of [#topLevel].
+    public void forEachPrimitive(Consumer<Primitive> action) {
+        for (Resource resource : topLevel) resource.forEachPrimitive(action);
     }
 
     /// Every resource so far, by index.
     public List<Resource> all() {
-        return resources.all();
+        return Collections.unmodifiableList(all);
     }
 
     /// The resource with this internal id.
     public Optional<Resource> resource(String id) {
-        var named = resources.named(id);
+        var named = resources(id);
         return named.isEmpty() ? Optional.empty() : Optional.of(named.getFirst());
     }
 
     /// The resource with this internal id, and removed ones with the same id.
     public List<Resource> resources(String id) {
-        return resources.named(id);
+        return byId.getOrDefault(id, List.of());
     }
 
     private Optional<Primitive> primitive(String id) {
         return resource(id).filter(Primitive.class::isInstance).map(Primitive.class::cast);
     }
 
-    /// Whether `a` comes before `b` in the tree, parents before children.
+    /// Whether `a` comes before `b`: parents before children, siblings and top-level resources in their own order.
     public boolean precedes(Resource a, Resource b) {
-        return resources.precedes(a, b);
+        var pathOfA = a.lineage().reversed();
+        var pathOfB = b.lineage().reversed();
+        for (int depth = 0; depth < Math.min(pathOfA.size(), pathOfB.size()); depth++) {
+            var stepOfA = pathOfA.get(depth);
+            var stepOfB = pathOfB.get(depth);
+            if (stepOfA == stepOfB) continue;
+            var siblings = depth == 0 ? topLevel : pathOfA.get(depth - 1).children();
+            return siblings.indexOf(stepOfA) < siblings.indexOf(stepOfB);
+        }
+        return pathOfA.size() < pathOfB.size();
     }
 
     /// Whether there is a fence device, or a watchdog in its place.
     public boolean hasFenceDevice() {
-        return options.haveWatchdog() || resources.hasFenceDevice();
+        return options.haveWatchdog() || hasFenceResource;
     }
 
     /// Adds a clone instance, for a history that no existing instance can take.
@@ -210,7 +229,7 @@ public final class InventoryBuilder {
                         /* utilization= */ List.of(),
                         /* operations= */ List.of(),
                         /* template= */ Optional.empty());
-        var primitive = builder.removed(definition);
+        var primitive = builder.primitive(definition, ResourceBuilder.Place.REMOVED);
         if (primitive.isConnection()) {
             link(primitive, obtainRemoteNode(primitive.id(), Score.ZERO));
         }
@@ -231,6 +250,18 @@ public final class InventoryBuilder {
         return parameters.of(resource, node);
     }
 
+    /// Returns the options of an operation as they apply on the node, or without regard to any node.
+    public OperationOptions operation(
+            Resource resource, TaskName task, Interval interval, Optional<Node> node) {
+        return operations.options(resource, task, interval, node);
+    }
+
+    /// Returns only the instance attributes of the operation itself.
+    public Map<String, String> ownParameters(
+            Resource resource, TaskName task, Interval interval, Node node) {
+        return operations.ownParameters(resource, task, interval, Optional.of(node));
+    }
+
     /// Returns the finished inventory, with the nodes and resources that were added so far.
     public Inventory freeze() {
         return new Inventory(this, parameters, copyLimits);
@@ -246,19 +277,22 @@ public final class InventoryBuilder {
         return nodes.named(name).orElseGet(() -> nodes.add(name, name, Node.Kind.REMOTE, score));
     }
 
-    ResourceRegistry resources() {
-        return resources;
+    int nextIndex() {
+        return all.size();
     }
 
     OperationTable operations() {
         return operations;
     }
 
-    /// Adds a new resource to the registry; it must be called for each one. It also notes how many nodes exist, because some
+    /// Adds a new resource; it must be called for each one. It also notes how many nodes exist, because some
     /// of Pacemaker's rules ignore the nodes that a bundle or a history adds after the resource.
     void register(Resource resource) {
         resource.setNodesAtCreation(nodes.size());
-        resources.add(resource);
+        all.add(resource);
+        if (resource.parent().isEmpty()) topLevel.add(resource);
+        byId.computeIfAbsent(resource.id(), _ -> new ArrayList<>(1)).add(resource);
+        if (resource instanceof Primitive it && it.isFenceDevice()) hasFenceResource = true;
     }
 
     /// Keeps the earliest future instant.

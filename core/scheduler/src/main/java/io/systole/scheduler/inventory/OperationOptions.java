@@ -44,25 +44,6 @@ public final class OperationOptions {
         return inventory.operations().options(resource, task, interval, node);
     }
 
-    public static OperationOptions of(
-            InventoryBuilder inventoryBuilder,
-            Resource resource,
-            TaskName task,
-            Interval interval,
-            Optional<Node> node) {
-        return inventoryBuilder.operations().options(resource, task, interval, node);
-    }
-
-    /// Returns only the instance attributes of the operation itself.
-    public static Map<String, String> ownParameters(
-            InventoryBuilder inventoryBuilder,
-            Resource resource,
-            TaskName task,
-            Interval interval,
-            Optional<Node> node) {
-        return inventoryBuilder.operations().ownParameters(resource, task, interval, node);
-    }
-
     /// All meta-attributes of the operation. `timeout` (always set), `interval` (if it recurs) and `start-delay` are in
     /// milliseconds, the others as configured.
     public Map<String, String> meta() {
@@ -90,10 +71,14 @@ public final class OperationOptions {
                         && primitive.isConnection()
                         && primitive.launcher().isEmpty();
         // During a probe or start the connection is not established yet.
-        boolean resetsRemote = isRemoteNodeConnection && !isProbe() && !task.equals(Task.START);
+        boolean resetsRemote =
+                isRemoteNodeConnection
+                        && !OperationTable.isProbe(task, interval)
+                        && !task.equals(Task.START);
         if (resetsRemote && !managed) return OnFail.STOP;
         OnFail usual = resetsRemote ? OnFail.RESET_REMOTE : OnFail.defaultFor(task, fencingEnabled);
-        return configured().orElse(restartLauncherOr(usual));
+        // The default for a resource inside a VM or container is to restart that.
+        return configured().orElse(hasLauncher() ? OnFail.RESTART_CONTAINER : usual);
     }
 
     /// Whether SBD would reset the host within seconds of a failure, however the plan handles that failure.
@@ -110,17 +95,8 @@ public final class OperationOptions {
                 .map(it -> it == OnFail.FENCE && !fencingEnabled ? OnFail.STOP : it);
     }
 
-    /// Returns the default for a resource inside a VM or container, which is to restart that; otherwise returns `other`.
-    private OnFail restartLauncherOr(OnFail other) {
-        return hasLauncher() ? OnFail.RESTART_CONTAINER : other;
-    }
-
     private boolean hasLauncher() {
         return resource instanceof Primitive primitive && primitive.launcher().isPresent();
-    }
-
-    private boolean isProbe() {
-        return task.equals(Task.MONITOR) && !interval.isRecurring();
     }
 
     /// Returns the role to recover to after a failure; STARTED means no particular one. A reset connection with a

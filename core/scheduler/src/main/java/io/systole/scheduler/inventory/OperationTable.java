@@ -110,7 +110,7 @@ final class OperationTable {
         return table;
     }
 
-    private static boolean isProbe(TaskName task, Interval interval) {
+    static boolean isProbe(TaskName task, Interval interval) {
         return task.equals(Task.MONITOR) && !interval.isRecurring();
     }
 

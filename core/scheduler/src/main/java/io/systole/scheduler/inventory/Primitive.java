@@ -146,9 +146,4 @@ public final class Primitive extends Resource {
     public List<Resource> children() {
         return List.of();
     }
-
-    @Override
-    public int kindRank() {
-        return 0;
-    }
 }

@@ -231,9 +231,6 @@ public abstract sealed class Resource permits Primitive, Collective {
         for (Resource child : children()) child.forEachDownwards(action);
     }
 
-    /// Returns the rank by which Pacemaker sorts resources: 0 primitive, 1 group, 2 clone, 3 bundle.
-    public abstract int kindRank();
-
     // Only for use while the inventory is being built.
 
     Map<String, String> mutableMeta() {

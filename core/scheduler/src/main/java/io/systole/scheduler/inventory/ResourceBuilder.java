@@ -20,11 +20,8 @@ final class ResourceBuilder {
     /// @param instance the number of the clone instance that it is or belongs to
     /// @param removed  known only from history, or beyond `clone-max`
     record Place(@Nullable Collective parent, OptionalInt instance, boolean removed) {
-        static final Place TOP =
-                new Place(
-                        /* parent= */ null,
-                        /* instance= */ OptionalInt.empty(),
-                        /* removed= */ false);
+        static final Place TOP = new Place(null, OptionalInt.empty(), /* removed= */ false);
+        static final Place REMOVED = new Place(null, OptionalInt.empty(), /* removed= */ true);
 
         static Place in(Collective parent) {
             return new Place(parent, parent.instanceNumber(), parent.isRemoved());
@@ -42,7 +39,6 @@ final class ResourceBuilder {
     private final MetaAttributes metaTable;
     private final ResourceOptionsReader optionsReader;
     private final CloneBuilder clones;
-    private final BundleBuilder bundles;
 
     ResourceBuilder(InventoryBuilder inventoryBuilder, RuleContext context, Parameters parameters) {
         this.inventoryBuilder = inventoryBuilder;
@@ -52,33 +48,16 @@ final class ResourceBuilder {
                         inventoryBuilder.cib().configuration().resourceDefaults(), context);
         this.optionsReader = new ResourceOptionsReader(inventoryBuilder.options(), parameters);
         this.clones = new CloneBuilder(inventoryBuilder, this);
-        this.bundles = new BundleBuilder(inventoryBuilder, this);
     }
 
     /// Adds a top-level resource, unless its definition is invalid.
     void topLevel(ResourceDefinition definition) {
-        Optional<? extends Resource> made =
-                switch (definition) {
-                    case PrimitiveDefinition primitive ->
-                            Optional.of(primitive(primitive, Place.TOP));
-                    case GroupDefinition group -> Optional.of(group(group, Place.TOP));
-                    case CloneDefinition clone -> clones.build(clone, /* parent= */ null);
-                    case BundleDefinition bundle -> bundles.build(bundle);
-                };
-        made.ifPresent(inventoryBuilder.resources()::addTopLevel);
-    }
-
-    /// Adds a top-level resource that is no longer configured, but still has a history.
-    Primitive removed(PrimitiveDefinition definition) {
-        var primitive =
-                primitive(
-                        definition,
-                        new Place(
-                                /* parent= */ null,
-                                /* instance= */ OptionalInt.empty(),
-                                /* removed= */ true));
-        inventoryBuilder.resources().addTopLevel(primitive);
-        return primitive;
+        switch (definition) {
+            case PrimitiveDefinition primitive -> primitive(primitive, Place.TOP);
+            case GroupDefinition group -> group(group, Place.TOP);
+            case CloneDefinition clone -> clones.build(clone, /* parent= */ null);
+            case BundleDefinition bundle -> BundleBuilder.build(bundle, inventoryBuilder, this);
+        }
     }
 
     Resource addInstance(Clone clone) {
@@ -99,7 +78,7 @@ final class ResourceBuilder {
             PrimitiveDefinition definition, Place place, Map<String, String> utilization) {
         var meta = meta(definition, place);
         var options = options(definition, place, meta);
-        int index = inventoryBuilder.resources().nextIndex();
+        int index = inventoryBuilder.nextIndex();
         boolean migratable = isMigratable(definition, meta);
         var primitive =
                 new Primitive(index, definition, place, meta, options, migratable, utilization);
@@ -110,7 +89,7 @@ final class ResourceBuilder {
 
     Group group(GroupDefinition definition, Place place) {
         var meta = meta(definition, place);
-        int index = inventoryBuilder.resources().nextIndex();
+        int index = inventoryBuilder.nextIndex();
         var group = new Group(index, definition, place, meta, options(definition, place, meta));
         inventoryBuilder.register(group);
         if (place.parent != null) place.parent.add(group);

@@ -6,6 +6,7 @@ import io.systole.model.LenientParser;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// The settings of an extra monitor that runs after a live migration, and helpers that find its results in a history. A VM's
@@ -36,10 +37,7 @@ public record ArrivalMonitor(int level, Answer answer) {
 
         @Override
         public String toString() {
-            return switch (this) {
-                case ALERT -> "alert";
-                case RESTART -> "restart";
-            };
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 
@@ -54,7 +52,7 @@ public record ArrivalMonitor(int level, Answer answer) {
     /// Returns the response to a failure of the monitor, even if `migration-check` is no longer configured.
     public static Answer answerOf(Primitive resource) {
         return resource.meta("on-migration-check-fail")
-                        .filter(Answer.RESTART.toString()::equalsIgnoreCase)
+                        .filter(Answer.RESTART.name()::equalsIgnoreCase)
                         .isPresent()
                 ? Answer.RESTART
                 : Answer.ALERT;

@@ -29,15 +29,18 @@ public final class DomainReports {
     }
 
     /// Whether hosts report on this resource, and the policy follows them.
-    boolean cover(Primitive vm) {
+    private boolean cover(Primitive vm) {
         return inventory.policy().has(Behavior.ASK_THE_HYPERVISORS)
                 && vm.isUnique()
                 && !vm.isRemoved()
                 && vm.agent().isLibvirtOrXen();
     }
 
-    boolean exist(Primitive vm) {
-        return !about(vm).isEmpty();
+    /// Whether the resource is a VM of which a probe may have found a paused copy, or about which a host reports.
+    public boolean areNeededFor(Primitive vm) {
+        return vm.isMigratable()
+                && (histories.wasFoundByProbe(vm.id()) || !about(vm).isEmpty())
+                && cover(vm);
     }
 
     /// Returns the state that the host has seen after all recorded operations of the VM.

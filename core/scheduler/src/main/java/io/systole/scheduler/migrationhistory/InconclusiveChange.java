@@ -10,7 +10,6 @@ import io.systole.model.Interval;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +53,8 @@ public record InconclusiveChange(Stage stage, int attempt, String answer) {
         // *Denied* means that the latest result is a change monitor that has not found the VM.
         if (!ChangeMonitor.isDenied(oneTimeEntries)
                 || oneTimeEntries.getLast().hasTimedOut()
-                || OperationOptions.of(
-                                inventory, resource, Task.MONITOR, INTERVAL, Optional.of(node))
+                || inventory
+                        .operation(resource, Task.MONITOR, INTERVAL, Optional.of(node))
                         .failureResetsHost(inventory.options())) return Optional.empty();
         HistoryEntry changeResult = oneTimeEntries.getLast();
         if (entries.stream().anyMatch(InconclusiveChange::isGuestFoundStopped))

@@ -15,25 +15,18 @@ public record MigratedResource(String name, List<String> hosts, boolean removed)
         hosts = List.copyOf(hosts);
     }
 
-    private MigratedResource(String name, List<String> hosts) {
-        this(name, hosts, /* removed= */ false);
-    }
-
-    public static MigratedResource single(String name) {
-        return new MigratedResource(name, /* hosts= */ List.of());
-    }
-
-    public static MigratedResource removed(String name) {
-        return new MigratedResource(name, /* hosts= */ List.of(), /* removed= */ true);
+    public static MigratedResource single(String name, boolean removed) {
+        return new MigratedResource(name, /* hosts= */ List.of(), removed);
     }
 
     public static MigratedResource instanceOn(String host, String name) {
-        return new MigratedResource(name, List.of(host));
+        return new MigratedResource(name, List.of(host), /* removed= */ false);
     }
 
     /// The order of the two nodes doesn't matter.
     public static MigratedResource instanceBetween(String end, String otherEnd, String name) {
-        return new MigratedResource(name, Stream.of(end, otherEnd).sorted().toList());
+        return new MigratedResource(
+                name, Stream.of(end, otherEnd).sorted().toList(), /* removed= */ false);
     }
 
     /// Whether the resource may run only once, unlike an instance of an anonymous clone.

@@ -21,7 +21,7 @@ public record MigrationEndpointFinder(Policy policy, OperationHistories status) 
         if (!policy.has(Behavior.MATCH_MIGRATION_HALVES)) return Optional.empty();
         Set<String> ends = new HashSet<>();
         for (RecordedMigration attempt : status.migrations(name))
-            if (attempt.namesBothNodes() && attempt.involves(node) && isOpen(attempt, name))
+            if (attempt.namesBothNodes() && attempt.involves(node) && isOpen(attempt))
                 ends.add(attempt.leaves(node) ? attempt.target() : attempt.source());
         return ends.size() == 1 ? Optional.of(ends.iterator().next()) : Optional.empty();
     }
@@ -29,13 +29,12 @@ public record MigrationEndpointFinder(Policy policy, OperationHistories status) 
     /// Whether the migration is unfinished. It is finished once the instance was stopped on either node (`hasStopped`), or
     /// another start or migration has begun on either node (`isSettled`). Two kinds of entries are skipped: a pending one,
     /// which concerns only the source, and a successful `migrate_from`, which is judged by its `migrate_to`.
-    private boolean isOpen(RecordedMigration attempt, String name) {
+    private boolean isOpen(RecordedMigration attempt) {
         HistoryEntry last = attempt.entry();
         if (last.isPending()) return false;
         if (!attempt.isDeparture() && !last.hasFailed()) return false;
-        var subject = MigratedResource.single(name);
         for (String end : List.of(attempt.source(), attempt.target())) {
-            var nodeReport = new NodeReport(attempt, end, status, subject);
+            var nodeReport = new NodeReport(attempt, end, status);
             if (nodeReport.isSettled() || nodeReport.hasStopped()) return false;
         }
         return true;

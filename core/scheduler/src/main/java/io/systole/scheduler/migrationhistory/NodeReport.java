@@ -26,20 +26,16 @@ final class NodeReport {
     /// migration on the same route may have replaced that.
     private final Optional<HistoryEntry> ownEntry;
 
-    NodeReport(
-            RecordedMigration attempt,
-            String host,
-            OperationHistories status,
-            MigratedResource subject) {
+    NodeReport(RecordedMigration attempt, String host, OperationHistories status) {
         this.attempt = attempt;
         this.host = host;
-        this.entries = status.entries(host, subject.name());
+        this.entries = status.entries(host, attempt.resource());
         this.ownEntry =
                 host.equalsIgnoreCase(attempt.host())
                         ? Optional.of(attempt.entry())
                         : attempt.route()
                                 .filter(_ -> attempt.leaves(host))
-                                .flatMap(route -> status.departure(subject.name(), route))
+                                .flatMap(route -> status.departure(attempt.resource(), route))
                                 .filter(it ->
                                         HistoryOrder.compareAcrossNodes(it, attempt.entry()) <= 0);
     }
@@ -191,8 +187,7 @@ final class NodeReport {
         // Whatever a change monitor returns, the guest with the former parameters still runs.
         if (ChangeMonitor.isResult(entry)) return ProbeAnswer.RUNS;
         // An arrival monitor runs where the VM has arrived or was found. Any failure other than
-        // "not
-        // running" describes only the service in the VM.
+        // "not running" describes only the service in the VM.
         return ArrivalMonitor.isResult(entry) && entry.exitCode() != ExitCode.NOT_RUNNING
                 ? ProbeAnswer.RUNS
                 : ofExitCode(entry);

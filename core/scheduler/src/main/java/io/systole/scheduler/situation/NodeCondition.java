@@ -6,11 +6,14 @@ import java.util.Optional;
 
 /// The state of a node as the scheduler derives it from the status: online, unclean, in standby, shutting down, or to be fenced.
 ///
+/// @param online      it can run operations
+/// @param unclean     it is unknown what runs there, so it must be fenced before anything is recovered
 /// @param recordScore the node's own score: −INFINITY if it can't run anything
 /// @param priority    sum of the priorities of the active resources (for the fencing delay)
 /// @param fencing     why it must be fenced, if it must
 public record NodeCondition(
-        State state,
+        boolean online,
+        boolean unclean,
         Standby standbyKind,
         boolean maintenance,
         boolean shuttingDown,
@@ -18,18 +21,6 @@ public record NodeCondition(
         Score recordScore,
         int priority,
         Optional<FencingDemand> fencing) {
-
-    public enum State {
-        ONLINE,
-        OFFLINE,
-        UNCLEAN_ONLINE,
-        UNCLEAN_OFFLINE;
-
-        public static State of(boolean online, boolean unclean) {
-            if (unclean) return online ? UNCLEAN_ONLINE : UNCLEAN_OFFLINE;
-            return online ? ONLINE : OFFLINE;
-        }
-    }
 
     /// Why the node is in standby: on request, because it is still joining the cluster, or after a failure with
     /// `on-fail=standby`.
@@ -70,19 +61,9 @@ public record NodeCondition(
         }
     }
 
-    /// Whether the node can run operations.
-    public boolean online() {
-        return state == State.ONLINE || state == State.UNCLEAN_ONLINE;
-    }
-
-    /// Whether it is unknown what runs on the node, so that it must be fenced before anything is recovered.
-    public boolean unclean() {
-        return state == State.UNCLEAN_ONLINE || state == State.UNCLEAN_OFFLINE;
-    }
-
     /// Whether the node is online and not unclean. An offline node may be neither clean nor unclean.
     public boolean isClean() {
-        return state == State.ONLINE;
+        return online && !unclean;
     }
 
     public boolean standby() {
@@ -100,8 +81,7 @@ public record NodeCondition(
 
     /// Whether the node will be fenced, but is alive and is evacuated first.
     public boolean isBeingEvacuated() {
-        return state == State.UNCLEAN_ONLINE
-                && fencing.flatMap(FencingDemand::evacuateUntil).isPresent();
+        return online && unclean && fencing.flatMap(FencingDemand::evacuateUntil).isPresent();
     }
 
     /// Whether the node can still run operations: it is clean, or is being evacuated.
@@ -129,39 +109,34 @@ public record NodeCondition(
     }
 
     public NodeCondition toBeFenced(FencingDemand demand) {
-        return with(
-                State.of(online(), /* unclean= */ true),
-                shuttingDown,
-                contact,
-                Optional.of(demand));
+        return with(online, /* isUnclean= */ true, shuttingDown, contact, Optional.of(demand));
     }
 
     public NodeCondition toBeReset() {
-        return with(state, shuttingDown, contact.toBeReset(), fencing);
+        return with(online, unclean, shuttingDown, contact.toBeReset(), fencing);
     }
 
     /// Returns the condition of a remote node whose connection is planned to be up: it is online. If it was unclean only
     /// because it was never seen, it is now clean.
     public NodeCondition toBeConnected() {
         return with(
-                State.of(/* online= */ true, unclean() && contact.seen()),
-                shuttingDown,
-                contact,
-                fencing);
+                /* isOnline= */ true, unclean && contact.seen(), shuttingDown, contact, fencing);
     }
 
     /// Returns the condition of a remote node whose connection is planned to stop: it counts as shutting down.
     public NodeCondition toBeDisconnected() {
-        return with(state, /* isShuttingDown= */ true, contact, fencing);
+        return with(online, unclean, /* isShuttingDown= */ true, contact, fencing);
     }
 
     private NodeCondition with(
-            State next,
+            boolean isOnline,
+            boolean isUnclean,
             boolean isShuttingDown,
             Contact newContact,
             Optional<FencingDemand> demand) {
         return new NodeCondition(
-                next,
+                isOnline,
+                isUnclean,
                 standbyKind,
                 maintenance,
                 isShuttingDown,

@@ -8,7 +8,6 @@ import io.systole.model.ParameterDigest.Either;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.Collections;
 import java.util.HashMap;
@@ -70,8 +69,8 @@ public final class OperationDigests {
         }
     }
 
-    /// Identifies an operation on a node, by the indexes of the node and the resource.
-    private record Key(int node, int resource, TaskName task, Interval interval) {}
+    /// Identifies an operation on a node.
+    private record Key(Node node, Primitive resource, TaskName task, Interval interval) {}
 
     /// Replaces the recorded restart digest of an operation that must be run again. Equal to no real digest.
     private static final String NEVER_EQUAL = "calculated-failure-timeout";
@@ -135,6 +134,15 @@ public final class OperationDigests {
                 : Comparison.DIFFERS;
     }
 
+    /// Whether the parameters are known to have changed since the entry's operation.
+    public boolean haveChanged(
+            Primitive resource, Node node, HistoryEntry entry, Optional<String> address) {
+        return switch (compare(resource, node, entry, /* rescheduled= */ false, address)) {
+            case DIFFERS, RESTART -> true;
+            case SAME, UNKNOWN -> false;
+        };
+    }
+
     /// Whether nothing except secrets has changed. If secrets were masked in the CIB, only this comparison is reliable.
     public boolean isSameButForSecrets(
             Primitive resource, Node node, HistoryEntry entry, Optional<String> address) {
@@ -145,10 +153,10 @@ public final class OperationDigests {
 
     private Calculated calculateCached(
             Primitive resource, Node node, HistoryEntry entry, Optional<String> address) {
-        var key = new Key(node.index(), resource.index(), entry.task(), entry.interval());
+        var key = new Key(node, resource, entry.task(), entry.interval());
         var known = calculated.get(key);
         if (known != null && !known.content.isForOtherAddress(address)) return known;
-        var content = new Content(resource, node, entry.task(), entry.interval(), address);
+        var content = new Content(key, address);
         var fresh = new Calculated(content, Optional.of(entry));
         calculated.put(key, fresh);
         return fresh;
@@ -169,17 +177,12 @@ public final class OperationDigests {
 
     /// Calculates the digests of an operation that has no history entry.
     public Calculated calculate(Primitive resource, Node node, TaskName task) {
-        var key = new Key(node.index(), resource.index(), task, Interval.ONCE);
+        var key = new Key(node, resource, task, Interval.ONCE);
         return calculated.computeIfAbsent(
                 key,
                 _ ->
                         new Calculated(
-                                new Content(
-                                        resource,
-                                        node,
-                                        task,
-                                        Interval.ONCE,
-                                        /* address= */ Optional.empty()),
+                                new Content(key, /* address= */ Optional.empty()),
                                 /* entry= */ Optional.empty()));
     }
 
@@ -193,22 +196,20 @@ public final class OperationDigests {
         /// Parameters of the operation itself, not of the resource.
         private final Map<String, String> own;
 
-        Content(
-                Primitive resource,
-                Node node,
-                TaskName task,
-                Interval interval,
-                Optional<String> address) {
-            this.resource = resource;
-            this.node = node;
+        Content(Key key, Optional<String> address) {
+            this.resource = key.resource;
+            this.node = key.node;
             this.address = address;
-            this.own =
-                    OperationOptions.ownParameters(
-                            inventoryBuilder, resource, task, interval, Optional.of(node));
+            this.own = inventoryBuilder.ownParameters(resource, key.task, key.interval, node);
             address.ifPresent(it -> all.put("addr", it));
             parameters().forEach(this::add);
             own.forEach(this::add);
-            if (interval.isRecurring()) all.put(ParameterDigest.TIMEOUT, timeout(task, interval));
+            if (key.interval.isRecurring()) {
+                var options =
+                        inventoryBuilder.operation(
+                                resource, key.task, key.interval, Optional.of(node));
+                all.put(ParameterDigest.TIMEOUT, Long.toString(options.timeout().toMillis()));
+            }
         }
 
         /// Whether this was calculated for another host. The container may be assigned to a different one in each plan.
@@ -218,13 +219,6 @@ public final class OperationDigests {
 
         private void add(String name, String value) {
             if (ParameterDigest.isParameter(name)) all.putIfAbsent(name, value);
-        }
-
-        private String timeout(TaskName task, Interval interval) {
-            var options =
-                    OperationOptions.of(
-                            inventoryBuilder, resource, task, interval, Optional.of(node));
-            return Long.toString(options.timeout().toMillis());
         }
 
         private Map<String, String> parameters() {

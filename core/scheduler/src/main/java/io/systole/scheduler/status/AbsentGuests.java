@@ -2,32 +2,30 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryOrder;
 import io.systole.cib.status.HostFact.DomainState;
-import io.systole.cib.status.OperationHistories;
 import io.systole.model.Behavior;
 import io.systole.scheduler.alarm.SuspectedCrash;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.DomainReports;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Finds the [SuspectedCrash]es: the VMs that the histories show healthy and at rest on a host which reports them as absent.
-record AbsentGuests(SituationBuilder builder, OperationHistories status) {
+record AbsentGuests(SituationBuilder builder) {
 
     /// Call this when all histories and migrations have been read.
     List<SuspectedCrash> find() {
         var inventory = builder.inventoryBuilder;
         var crashes = new ArrayList<SuspectedCrash>();
         if (!inventory.policy().has(Behavior.CHECK_ABSENT_GUESTS)) return crashes;
-        var domains = new DomainReports(inventory, status);
         for (Resource resource : inventory.topLevel())
             for (Primitive vm : resource.primitives())
                 for (Node node : builder.of(vm).active) {
-                    boolean isAbsent = domains.current(vm, node).orElse(null) == DomainState.ABSENT;
+                    boolean isAbsent =
+                            builder.domains.current(vm, node).orElse(null) == DomainState.ABSENT;
                     if (!isAbsent || !isAtRest(vm, node)) continue;
-                    var entries = HistoryOrder.sorted(status.entries(node.name().value(), vm.id()));
+                    var entries = HistoryOrder.sorted(builder.entries(node, vm.id()));
                     SuspectedCrash.of(inventory, vm, node, entries).ifPresent(crashes::add);
                 }
         return crashes;

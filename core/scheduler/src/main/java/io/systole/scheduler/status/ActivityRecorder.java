@@ -14,12 +14,7 @@ import java.util.Optional;
 
 /// Records that a resource is active on a node, and applies the consequences: the node's priority grows, an unmanaged resource
 /// stays there, and `multiple-active` takes effect.
-final class ActivityRecorder {
-    private final SituationBuilder builder;
-
-    ActivityRecorder(SituationBuilder builder) {
-        this.builder = builder;
-    }
+record ActivityRecorder(SituationBuilder builder) {
 
     /// Records the resource and its ancestors as active on the node.
     ///

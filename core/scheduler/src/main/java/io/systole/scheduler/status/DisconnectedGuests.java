@@ -17,15 +17,12 @@ record DisconnectedGuests(SituationBuilder builder, MigrationStates migrations) 
     /// Whether the guest node lacks only its connection: that has not failed, and the VM runs or is still being probed for.
     /// Call this after the histories of all cluster nodes have been read.
     boolean isAlive(Node guest) {
-        if (!keepsGuestNodes() || guest.kind() != Node.Kind.GUEST || guest.launcher().isEmpty())
-            return false;
+        if (!builder.follows(Behavior.KEEP_GUEST_NODES)
+                || guest.kind() != Node.Kind.GUEST
+                || guest.launcher().isEmpty()) return false;
         Primitive vm = guest.launcher().get();
         return !builder.of(guest.connection().orElseThrow()).failed
                 && (migrations.isBeingSearched(vm) || runs(builder.of(vm)));
-    }
-
-    private boolean keepsGuestNodes() {
-        return builder.inventoryBuilder.policy().has(Behavior.KEEP_GUEST_NODES);
     }
 
     private boolean runs(ActivityBuilder vm) {
@@ -36,7 +33,7 @@ record DisconnectedGuests(SituationBuilder builder, MigrationStates migrations) 
 
     /// Makes the scheduler leave alone each guest node whose VM is in doubt. Call this after all histories have been read.
     void settle() {
-        if (!keepsGuestNodes()) return;
+        if (!builder.follows(Behavior.KEEP_GUEST_NODES)) return;
         for (Node guest : builder.inventoryBuilder.nodes()) {
             if (guest.kind() != Node.Kind.GUEST) continue;
             guest.launcher()
@@ -55,7 +52,7 @@ record DisconnectedGuests(SituationBuilder builder, MigrationStates migrations) 
         if (activity.failed) return;
         if (activity.active.isEmpty()) {
             activity.role = Role.STARTED;
-            new ActivityRecorder(builder).add(connection, builder.of(host), /* failed= */ false);
+            builder.recorder.add(connection, builder.of(host), /* failed= */ false);
         }
         keepOn(activity, activity.active.getFirst());
         builder.of(guest).pending = true;

@@ -24,8 +24,7 @@ record Evacuations(SituationBuilder builder) {
     /// @param failedAt when the failure happened, in epoch seconds, or −1
     FencingDemand demand(NodeConditionBuilder node, FencingReason.Failed reason, long failedAt) {
         var fencedAtOnce = new FencingDemand(reason, /* considerPriorityDelay= */ false);
-        if (!builder.inventoryBuilder.policy().has(Behavior.EVACUATE_BEFORE_FENCING))
-            return fencedAtOnce;
+        if (!builder.follows(Behavior.EVACUATE_BEFORE_FENCING)) return fencedAtOnce;
         Duration limit = builder.inventoryBuilder.options().evacuateBeforeFencing();
         boolean alive = node.node.isClusterNode() && node.online && !node.pending && !node.isLost();
         if (!alive || limit.isZero()) return fencedAtOnce;

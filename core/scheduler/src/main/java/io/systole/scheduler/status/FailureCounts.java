@@ -2,7 +2,6 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.config.OperationDefinition;
 import io.systole.cib.status.HistoryEntry;
-import io.systole.cib.status.OperationHistories;
 import io.systole.model.Behavior;
 import io.systole.model.InstanceName;
 import io.systole.model.Interval;
@@ -36,13 +35,11 @@ final class FailureCounts {
     private record Attributes(Map<String, String> counts, Map<String, String> times) {}
 
     private final SituationBuilder builder;
-    private final OperationHistories status;
     private final Map<Node, Attributes> attributes = new HashMap<>();
     private final Map<String, Pattern> patterns = new HashMap<>();
 
-    FailureCounts(SituationBuilder builder, OperationHistories status) {
+    FailureCounts(SituationBuilder builder) {
         this.builder = builder;
-        this.status = status;
     }
 
     /// Leaves an unconfirmed failure out of the counts. Pacemaker has counted it already, so the counts of the monitors are
@@ -127,7 +124,7 @@ final class FailureCounts {
 
     /// Under `continuity` a failed migration is no failure of the resource. It is recorded separately for each target.
     private boolean isCounted(String name) {
-        return !builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+        return !builder.follows(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 || !(name.contains("#migrate_to_") || name.contains("#migrate_from_"));
     }
 
@@ -135,7 +132,7 @@ final class FailureCounts {
     /// although `continuity` leaves it out of the fail count.
     boolean isBlockingMigration(Primitive resource, Node node, HistoryEntry entry) {
         return entry.task().isMigration()
-                && builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+                && builder.follows(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && blocks(resource, node, Optional.of(entry));
     }
 
@@ -184,7 +181,7 @@ final class FailureCounts {
         for (OperationDefinition operation : resource.operations()) {
             if (operation.attribute("on-fail").filter("block"::equals).isEmpty()) continue;
             List<HistoryEntry> entries =
-                    judged.map(List::of).orElseGet(() -> status.entries(node.name().value(), name));
+                    judged.map(List::of).orElseGet(() -> builder.entries(node, name));
             for (HistoryEntry entry : entries) if (isFailureOf(operation, entry, name)) return true;
         }
         return false;

@@ -2,7 +2,6 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
-import io.systole.cib.status.OperationHistories;
 import io.systole.model.Behavior;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
@@ -23,39 +22,24 @@ import java.util.Optional;
 /// node, `reconnect_interval` takes the place of that timeout.
 ///
 /// Beside the last result, a history keeps a resource's last failure in an entry of its own (`isLastFailure`).
-final class FailureExpiry {
-    private final SituationBuilder builder;
-    private final FailureCounts counts;
-    private final OperationDigests digests;
-    private final OperationHistories histories;
-
-    FailureExpiry(
-            SituationBuilder builder,
-            FailureCounts counts,
-            OperationDigests digests,
-            OperationHistories histories) {
-        this.builder = builder;
-        this.counts = counts;
-        this.digests = digests;
-        this.histories = histories;
-    }
+record FailureExpiry(SituationBuilder builder, OperationDigests digests) {
 
     /// Whether the entry's failure no longer counts. Also requests that the fail count is cleared if necessary.
     boolean hasExpired(Primitive resource, NodeConditionBuilder node, HistoryEntry entry) {
         // Neither a missing agent nor a migration with `on-fail=block` ever expires.
         if (entry.status() == ExecutionStatus.NOT_INSTALLED.code()) return false;
-        if (counts.isBlockingMigration(resource, node.node, entry)) return false;
+        if (builder.counts.isBlockingMigration(resource, node.node, entry)) return false;
         boolean expired = false;
         int unexpiredFailures = 0;
         var thisEntry = Optional.of(entry);
-        long timeout = counts.timeout(resource);
+        long timeout = builder.counts.timeout(resource);
         boolean reconnects = resource.options().reconnectInterval().isPresent();
 
         if (timeout > 0 && entry.attribute("last-rc-change").isPresent()) {
             long now = builder.inventoryBuilder.now().getEpochSecond();
             boolean old = now >= entry.lastChange() + timeout;
             if (old && !(reconnects && awaitsFencing(resource, entry))) expired = true;
-            var count = counts.effective(resource, node.node, thisEntry);
+            var count = builder.counts.effective(resource, node.node, thisEntry);
             unexpiredFailures = count.failures();
             // Have the scheduler run again just after the fail count expires.
             long endOfCount = count.lastFailure() + timeout + 1;
@@ -66,7 +50,7 @@ final class FailureExpiry {
         Optional<String> reasonToClear = Optional.empty();
         // The raw count includes expired failures. It expires as a whole, after its latest failure,
         // and until then an old entry still counts.
-        if (expired && counts.raw(resource, node.node, thisEntry).failures() > 0) {
+        if (expired && builder.counts.raw(resource, node.node, thisEntry).failures() > 0) {
             if (unexpiredFailures == 0) reasonToClear = Optional.of("it expired");
             else expired = false;
         } else if (expired && entry.isLastFailure() && reconnects) {
@@ -103,17 +87,13 @@ final class FailureExpiry {
             builder.deferredFailures.add(new DeferredFailure(resource, node, entry));
             return false;
         }
-        return switch (digests.compare(
-                resource, node, entry, /* rescheduled= */ false, /* address= */ Optional.empty())) {
-            case DIFFERS, RESTART -> true;
-            case SAME, UNKNOWN -> false;
-        };
+        return digests.haveChanged(resource, node, entry, /* address= */ Optional.empty());
     }
 
     private boolean isOnlySignOfAbsence(Primitive resource, Node node, HistoryEntry entry) {
         return entry.isUnexpectedAbsence()
-                && builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
-                && histories.entries(node.name().value(), builder.of(resource).name()).stream()
+                && builder.follows(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+                && builder.entries(node, builder.of(resource).name()).stream()
                         .noneMatch(it -> it.isCompleted() && HistoryOrder.isNewer(it, entry));
     }
 

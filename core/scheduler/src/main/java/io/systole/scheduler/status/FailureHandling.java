@@ -8,6 +8,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.RecoveryNeed;
+import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
@@ -15,29 +16,18 @@ import java.util.Optional;
 /// carries out `on-fail` by requesting stops, demotions, bans or fencing.
 final class FailureHandling {
     private final SituationBuilder builder;
-    private final RecoveryRequests requests;
     private final HistoryResolver resolver;
-    private final ActivityRecorder recorder;
     private final Evacuations evacuations;
     private final DisconnectedGuests guests;
 
-    /// The containers of bundles that must be stopped. [StatusInterpreter] requests their stops after all histories have
-    /// been read, when it is known where they run.
-    private final Deque<Primitive> containersToStop;
+    /// The containers of bundles that must be stopped.
+    private final Deque<Primitive> containersToStop = new ArrayDeque<>();
 
-    FailureHandling(
-            SituationBuilder builder,
-            RecoveryRequests requests,
-            HistoryResolver resolver,
-            DisconnectedGuests guests,
-            Deque<Primitive> containersToStop) {
+    FailureHandling(SituationBuilder builder, HistoryResolver resolver, DisconnectedGuests guests) {
         this.builder = builder;
-        this.requests = requests;
         this.resolver = resolver;
-        this.recorder = new ActivityRecorder(builder);
         this.evacuations = new Evacuations(builder);
         this.guests = guests;
-        this.containersToStop = containersToStop;
     }
 
     /// @param found the most severe consequence of the failures that still count
@@ -47,15 +37,15 @@ final class FailureHandling {
         boolean active = activity.role.above(Role.STOPPED);
         if (activity.role != Role.UNKNOWN) recordStateKnown(resource, node.node);
         if (active && !node.online && !node.maintenance && activity.managed)
-            fenceLost(resource, activity, node);
+            fenceLost(resource, node);
 
         // The fencing of an unclean node recovers its resources, so `on-fail` does not apply there.
         OnFail strategy = node.unclean ? OnFail.IGNORE : found;
-        applyOnFail(strategy, resource, activity, node, active, failedAt);
+        applyOnFail(strategy, resource, node, failedAt);
         if (activity.failed && resource.isConnection()) keepFencingOfRemoteNode(resource);
         if (active) {
             // A failure is recorded as such even on an unclean node, where `on-fail` is ignored.
-            recorder.add(resource, node, /* failed= */ found != OnFail.IGNORE);
+            builder.recorder.add(resource, node, /* failed= */ found != OnFail.IGNORE);
             switch (strategy) {
                 case IGNORE -> {}
                 case DEMOTE, BLOCK -> activity.failed = true;
@@ -77,6 +67,13 @@ final class FailureHandling {
                 activity.halfDone.filter(it -> it.source() == node.node).isPresent();
         if (activity.role == Role.STOPPED && !activity.active.isEmpty() && leftForTarget)
             activity.role = Role.STARTED;
+    }
+
+    /// Requests the stops of bundles' containers. Call this after all histories have been read, when it is known where they run.
+    void stopContainers() {
+        for (Primitive container : containersToStop)
+            builder.currentNode(container)
+                    .ifPresent(node -> builder.requestStop(container, builder.of(node)));
     }
 
     /// Makes sure that the unclean remote node of a failed connection is fenced. A remote node that is not marked as `seen`
@@ -105,48 +102,32 @@ final class FailureHandling {
     /// Requests fencing for a node that is offline while a resource is still recorded as active on it. A remote node whose
     /// connection has not failed is marked as not seen: its fencing is then revoked if the connection can be opened on
     /// another host.
-    private void fenceLost(
-            Primitive resource, ActivityBuilder activity, NodeConditionBuilder node) {
+    private void fenceLost(Primitive resource, NodeConditionBuilder node) {
         // A guest node that is only disconnected, and counts as alive, is not fenced.
         if (guests.isAlive(node.node)) return;
-        FencingReason reason = new FencingReason.Active(resource, /* mayReconnect= */ false);
-        if (node.node.isGuest()) {
-            activity.failToStop();
-            requests.fencing().request(node.node, reason);
-        } else if (builder.inventoryBuilder.options().fencingEnabled()) {
-            boolean mayComeBack =
-                    node.node.isPacemakerRemote()
-                            && node.node
-                                    .connection()
-                                    .filter(it -> !builder.of(it).failed)
-                                    .isPresent();
-            if (mayComeBack) {
-                node.seen = false;
-                reason = new FencingReason.Active(resource, /* mayReconnect= */ true);
-            }
-            requests.fencing().request(node.node, reason);
-        }
+        if (node.node.isGuest()) builder.of(resource).failToStop();
+        else if (!builder.inventoryBuilder.options().fencingEnabled()) return;
+        boolean mayReconnect =
+                node.node.kind() == Node.Kind.REMOTE
+                        && node.node.connection().filter(it -> !builder.of(it).failed).isPresent();
+        if (mayReconnect) node.seen = false;
+        builder.fencing.request(node.node, new FencingReason.Active(resource, mayReconnect));
     }
 
     private void applyOnFail(
-            OnFail strategy,
-            Primitive resource,
-            ActivityBuilder activity,
-            NodeConditionBuilder node,
-            boolean active,
-            long failedAt) {
+            OnFail strategy, Primitive resource, NodeConditionBuilder node, long failedAt) {
+        var activity = builder.of(resource);
+        boolean active = activity.role.above(Role.STOPPED);
         switch (strategy) {
             case IGNORE -> {}
             case DEMOTE -> {
                 activity.failed = true;
-                requests.demote(resource, node.node);
+                builder.recoveryNeeds.add(new RecoveryNeed.DemoteWanted(resource, node.node));
             }
             case FENCE ->
-                    requests.fencing()
-                            .request(
-                                    node.node,
-                                    evacuations.demand(
-                                            node, new FencingReason.Failed(resource), failedAt));
+                    builder.fencing.request(
+                            node.node,
+                            evacuations.demand(node, new FencingReason.Failed(resource), failedAt));
             case STANDBY -> node.standbyOnFail = true;
             case BLOCK -> activity.block();
             case BAN -> builder.ban(resource, node.node, "on-fail=migrate");
@@ -154,47 +135,40 @@ final class FailureHandling {
             case RESTART -> {
                 if (active) {
                     activity.failToStop();
-                    requests.stop(resource, node);
+                    builder.requestStop(resource, node);
                 }
             }
-            case RESTART_CONTAINER -> restartContainer(resource, activity, node, active);
-            case RESET_REMOTE -> resetRemote(resource, activity, node, active);
+            case RESTART_CONTAINER -> restartContainer(resource, node, active);
+            case RESET_REMOTE -> resetRemote(resource, node, active);
         }
     }
 
     /// Recovers a resource by stopping its launcher, the VM or container in which it runs. A resource without a launcher is
     /// stopped itself.
-    private void restartContainer(
-            Primitive resource,
-            ActivityBuilder activity,
-            NodeConditionBuilder node,
-            boolean active) {
-        activity.failToStop();
+    private void restartContainer(Primitive resource, NodeConditionBuilder node, boolean active) {
+        builder.of(resource).failToStop();
         if (resource.launcher().isEmpty()) {
-            if (active) requests.stop(resource, node);
+            if (active) builder.requestStop(resource, node);
         } else if (resource.isBundled()) {
             containersToStop.addFirst(resource.launcher().get());
         } else {
-            requests.stop(resource.launcher().get(), node);
+            builder.requestStop(resource.launcher().get(), node);
         }
     }
 
     /// Recovers a failed connection: fences its remote node, and stops the connection. With `reconnect_interval` the
     /// connection stays stopped until the failure expires.
-    private void resetRemote(
-            Primitive connection,
-            ActivityBuilder activity,
-            NodeConditionBuilder node,
-            boolean active) {
+    private void resetRemote(Primitive connection, NodeConditionBuilder node, boolean active) {
+        var activity = builder.of(connection);
         activity.failToStop();
         if (builder.inventoryBuilder.options().fencingEnabled()) {
             connection
                     .remoteNode()
                     .filter(it -> it.isPacemakerRemote() && !it.isGuest() && !builder.of(it).fenced)
                     .ifPresent(it ->
-                            requests.fencing().request(it, FencingReason.OfNode.CONNECTION_FAILED));
+                            builder.fencing.request(it, FencingReason.OfNode.CONNECTION_FAILED));
         }
-        if (active) requests.stop(connection, node);
+        if (active) builder.requestStop(connection, node);
         if (connection.options().reconnectInterval().isPresent())
             activity.requestedRole = Role.STOPPED;
     }

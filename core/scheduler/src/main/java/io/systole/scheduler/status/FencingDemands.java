@@ -10,12 +10,7 @@ import java.util.BitSet;
 import java.util.Optional;
 
 /// Records requests to fence a node while the status is being read, and decides whether fencing it could succeed.
-final class FencingDemands {
-    private final SituationBuilder builder;
-
-    FencingDemands(SituationBuilder builder) {
-        this.builder = builder;
-    }
+record FencingDemands(SituationBuilder builder) {
 
     void request(Node node, FencingReason reason) {
         request(node, new FencingDemand(reason, /* considerPriorityDelay= */ false));

@@ -35,15 +35,21 @@ final class HistoryReader {
     private record Miss(Primitive resource, NodeConditionBuilder node, HistoryEntry probe) {}
 
     private final List<Miss> misses = new ArrayList<>();
-    private final HistoryContext context;
     private final SituationBuilder builder;
+    private final FailureExpiry expiry;
+    private final ProbedMigrations migrations;
     private final HistoryResolver resolver;
     private final FailureHandling failureHandling;
 
     HistoryReader(
-            HistoryContext context, HistoryResolver resolver, FailureHandling failureHandling) {
-        this.context = context;
-        this.builder = context.builder();
+            SituationBuilder builder,
+            FailureExpiry expiry,
+            ProbedMigrations migrations,
+            HistoryResolver resolver,
+            FailureHandling failureHandling) {
+        this.builder = builder;
+        this.expiry = expiry;
+        this.migrations = migrations;
         this.resolver = resolver;
         this.failureHandling = failureHandling;
     }
@@ -85,8 +91,8 @@ final class HistoryReader {
     /// no fail counts. Only then can [#readAbsence] replace the replay.
     private boolean isUneventful(Primitive resource, NodeConditionBuilder node) {
         return resource.isUnique()
-                && context.status().isUneventful(resource.id())
-                && !context.counts().existOn(node.node);
+                && builder.histories.isUneventful(resource.id())
+                && !builder.counts.existOn(node.node);
     }
 
     /// Gives the same result as [#replay] for a resource that was only found absent, at a fraction of the cost.
@@ -106,7 +112,7 @@ final class HistoryReader {
     private void replay(Primitive resource, NodeConditionBuilder node, ResourceHistory history) {
         var activity = builder.of(resource);
         activity.role = Role.UNKNOWN;
-        var entries = HistoryOrder.sorted(context.migrations().withoutObsolete(history.entries()));
+        var entries = HistoryOrder.sorted(migrations.withoutObsolete(history.entries()));
         Optional<InconclusiveChange> inconclusive = Optional.empty();
         // With `on-change=keep`, a change monitor tests changed parameters instead of a restart.
         if (ChangeMonitor.isAmong(entries)) {
@@ -116,7 +122,7 @@ final class HistoryReader {
             if (inconclusive.isPresent()) activity.changeDoubt = inconclusive;
             entries = InconclusiveChange.counted(entries, inconclusive.isPresent());
         }
-        if (builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES))
+        if (builder.follows(Behavior.READ_HIDDEN_FAILURES))
             entries = HistoryOrder.withLateFailureLast(entries);
         boolean hasSilentProbe = builder.storage.excusesProbe(resource, node.node, entries);
         if (hasSilentProbe)
@@ -135,7 +141,7 @@ final class HistoryReader {
         if (unconfirmed.isPresent()) entries = excludeUnconfirmed(unconfirmed.get(), node, entries);
         // The replay adds the entries of the recurring operations that must be started again.
         Set<HistoryEntry> rescheduled = new HashSet<>();
-        var replay = new HistoryReplay(context, resource, node, rescheduled);
+        var replay = new HistoryReplay(builder, expiry, migrations, resource, node, rescheduled);
         for (HistoryEntry entry : entries) replay.read(entry);
         // Until its failure is confirmed, the resource counts as running here.
         if (unconfirmed.isPresent() || hasSilentProbe) replay.raiseToActive();
@@ -159,7 +165,7 @@ final class HistoryReader {
         if (node.online) noteRecurring(recorded);
         // After a failed migration, the probes of both ends may correct the role on this node, and
         // with it the reaction to the failures.
-        OnFail reaction = context.migrations().apply(resource, node, replay.strategy());
+        OnFail reaction = migrations.apply(resource, node, replay.strategy());
         failureHandling.handle(resource, node, reaction, replay.lastFailureAt());
         noteEffectsOfChange(resource, node, entries, inconclusive.isPresent());
         if (unconfirmed.filter(it -> !it.isOpen()).isPresent()
@@ -196,7 +202,7 @@ final class HistoryReader {
     private List<HistoryEntry> excludeUnconfirmed(
             UnconfirmedFailure unconfirmed, NodeConditionBuilder node, List<HistoryEntry> entries) {
         builder.unconfirmedFailures.add(unconfirmed);
-        context.counts().discount(unconfirmed);
+        builder.counts.discount(unconfirmed);
         if (unconfirmed.isOpen())
             builder.recordFailure(
                     unconfirmed.resource(),
@@ -231,7 +237,7 @@ final class HistoryReader {
             activity.role = activity.activeRole();
             activity.failToStop();
             builder.recordFailure(miss.resource(), miss.node(), miss.probe(), /* masked= */ false);
-            new ActivityRecorder(builder).add(miss.resource(), miss.node(), /* failed= */ true);
+            builder.recorder.add(miss.resource(), miss.node(), /* failed= */ true);
         }
     }
 
@@ -240,7 +246,7 @@ final class HistoryReader {
     private boolean mayHaveArrivedSince(Miss miss) {
         return builder.inventoryBuilder.nodes().stream()
                 .filter(it -> it.isClusterNode() && builder.of(it).isClean())
-                .map(it -> context.status().entries(it.name().value(), miss.resource().id()))
+                .map(it -> builder.entries(it, miss.resource().id()))
                 .anyMatch(entries ->
                         entries.stream()
                                 .allMatch(it ->
@@ -277,7 +283,7 @@ final class HistoryReader {
     /// first run fails stays recorded as pending, and the history keeps only the last failure. If two monitors failed like that
     /// and the resource was not recovered, they would otherwise be restarted in turn forever.
     private boolean hasFailedMonitorSinceStart(OperationHistory history) {
-        return builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES)
+        return builder.follows(Behavior.READ_HIDDEN_FAILURES)
                 && history.sinceStart().stream()
                         .anyMatch(it ->
                                 it.isLastFailure()
@@ -302,7 +308,7 @@ final class HistoryReader {
     /// then migrated back, and the entry of a probe has replaced the entry of the stop. The record of that migration may be
     /// gone, and it does no harm to start a monitor again.
     private boolean isFromFormerStay(HistoryEntry monitor, OperationHistory history) {
-        return builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+        return builder.follows(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && history.resource().isMigratable()
                 && history.entries().stream()
                         .anyMatch(it ->
@@ -314,14 +320,14 @@ final class HistoryReader {
     }
 
     private boolean isOfMigrationTarget(OperationHistory history) {
-        return context.status().migrations(history.resource().baseId()).stream()
+        return builder.histories.migrations(history.resource().baseId()).stream()
                 .anyMatch(it -> it.isDeparture() && it.goesTo(history.node().name().value()));
     }
 
     /// Whether a `migrate_to` has ended the monitor. The controller cancels the monitors before `migrate_to`, but keeps
     /// their entries. That does not matter under the policy `pacemaker`, which stops a resource whose migration has failed.
     private boolean isCancelledByMigration(HistoryEntry monitor, OperationHistory history) {
-        return builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+        return builder.follows(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && history.sinceStart().stream()
                         .filter(it -> it.is(Task.MIGRATE_TO) && it.isCompleted())
                         .anyMatch(it -> HistoryOrder.isNewer(it, monitor));

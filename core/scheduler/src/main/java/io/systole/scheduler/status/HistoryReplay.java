@@ -1,7 +1,6 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
-import io.systole.cib.status.OperationHistories;
 import io.systole.model.Behavior;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
@@ -13,6 +12,7 @@ import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ArrivalMonitor;
 import io.systole.scheduler.migrationhistory.ChangeMonitor;
+import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.ResourceActivity.Pending;
 import io.systole.scheduler.situation.ScoreChange;
 import java.util.Optional;
@@ -25,12 +25,10 @@ import org.jspecify.annotations.Nullable;
 /// The basic rules are Pacemaker's. The special entries that [#read] handles first belong to features of `continuity`.
 final class HistoryReplay {
     private final SituationBuilder builder;
-    private final RecoveryRequests requests;
     private final FailureExpiry expiry;
     private final Primitive resource;
     private final ActivityBuilder activity;
     private final NodeConditionBuilder node;
-    private final OperationHistories status;
 
     /// Knows the migrations whose outcome probes decide. Its `cancelsFailures` is true of a successful probe or
     /// `migrate_to` under `continuity`: either shows that the resource has recovered, even if its start's entry is gone.
@@ -45,18 +43,18 @@ final class HistoryReplay {
     private @Nullable HistoryEntry lastFailure;
 
     HistoryReplay(
-            HistoryContext context,
+            SituationBuilder builder,
+            FailureExpiry expiry,
+            ProbedMigrations migrations,
             Primitive resource,
             NodeConditionBuilder node,
             Set<HistoryEntry> rescheduled) {
-        this.builder = context.builder();
-        this.requests = context.requests();
-        this.expiry = context.expiry();
+        this.builder = builder;
+        this.expiry = expiry;
         this.resource = resource;
         this.activity = builder.of(resource);
         this.node = node;
-        this.status = context.status();
-        this.migrations = context.migrations();
+        this.migrations = migrations;
         this.rescheduled = rescheduled;
     }
 
@@ -97,7 +95,7 @@ final class HistoryReplay {
         }
         // A masked probe failed only because the agent or its configuration is missing on the node.
         // It counts as "not running", and bans the resource from the node.
-        boolean masked = OperationResult.isMaskedProbe(entry) && !resource.isBundled();
+        boolean masked = FailedOperation.isMaskedProbe(entry) && !resource.isBundled();
         var result = OperationResult.of(entry, expired, activity.managed, masked);
         applyObservation(entry, result, expired);
         if (expired && discardExpired(entry, result, masked)) return;
@@ -124,7 +122,7 @@ final class HistoryReplay {
     /// Whether a monitor has no result because the executor on its node ended. The resource need not have failed, so under
     /// `continuity` it is monitored again instead of being restarted.
     private boolean isUnanswered(HistoryEntry entry) {
-        return builder.inventoryBuilder.policy().has(Behavior.RETRY_FAILED_MONITOR)
+        return builder.follows(Behavior.RETRY_FAILED_MONITOR)
                 && entry.status() == ExecutionStatus.NOT_CONNECTED.code()
                 && entry.is(Task.MONITOR)
                 && entry.isRecurring()
@@ -184,7 +182,7 @@ final class HistoryReplay {
     /// Blocks the resource if the agent has refused a stop and the node can't be fenced, because nothing else can end the
     /// resource.
     private void blockIfUnrecoverable(HistoryEntry entry) {
-        if (entry.is(Task.STOP) && !requests.fencing().isPossible(node.node)) activity.block();
+        if (entry.is(Task.STOP) && !builder.fencing.isPossible(node.node)) activity.block();
     }
 
     /// Handles an entry whose failure has expired. An expired masked probe makes the state unknown, so that the node is
@@ -245,12 +243,8 @@ final class HistoryReplay {
     }
 
     private OperationOptions options(HistoryEntry entry) {
-        return OperationOptions.of(
-                builder.inventoryBuilder,
-                resource,
-                entry.task(),
-                entry.interval(),
-                Optional.of(node.node));
+        return builder.inventoryBuilder.operation(
+                resource, entry.task(), entry.interval(), Optional.of(node.node));
     }
 
     /// Applies the failed operation's `on-fail`. An ignored failure counts as a success, but is still listed. As in
@@ -304,7 +298,7 @@ final class HistoryReplay {
                 if (node.unclean && !node.isBeingEvacuated()) {
                     entry.attribute("migrate_target")
                             .flatMap(builder.inventoryBuilder::node)
-                            .ifPresent(target -> requests.stop(resource, builder.of(target)));
+                            .ifPresent(target -> builder.requestStop(resource, builder.of(target)));
                 }
             }
             default -> {}
@@ -372,7 +366,7 @@ final class HistoryReplay {
     }
 
     private MigrationReader migrationReader() {
-        return new MigrationReader(builder, status, resource, node);
+        return new MigrationReader(builder, resource, node);
     }
 
     /// Makes the resource count as running, unless it already does.

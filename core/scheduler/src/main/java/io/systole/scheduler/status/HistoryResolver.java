@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /// Finds the resource or clone instance that a history belongs to. The instances of an anonymous clone are interchangeable,
 /// and a history names them without a reliable number: both node1 and node2 may report `db`. This class assigns the first
@@ -34,9 +33,10 @@ final class HistoryResolver {
     /// An instance, or a member of it, is migrating between two nodes, and both report on it.
     private record Migration(Clone owner, Resource instance, Set<Node> ends) {}
 
-    HistoryResolver(SituationBuilder builder, MigrationEndpointFinder endpoints) {
+    HistoryResolver(SituationBuilder builder) {
         this.builder = builder;
-        this.endpoints = endpoints;
+        this.endpoints =
+                new MigrationEndpointFinder(builder.inventoryBuilder.policy(), builder.histories);
     }
 
     /// Returns the first resource in the tree that has this id in the configuration or in a history. Only instances of the same
@@ -133,10 +133,7 @@ final class HistoryResolver {
 
     private void noteMigration(Clone clone, Primitive instance, Node here, Node otherEnd) {
         Resource migrating =
-                instance.parent()
-                        .filter(Group.class::isInstance)
-                        .<Resource>map(Function.identity())
-                        .orElse(instance);
+                instance.parent().orElse(null) instanceof Group group ? group : instance;
         var migration = new Migration(clone, migrating, Set.of(here, otherEnd));
         if (!migrations.contains(migration)) migrations.add(migration);
     }

@@ -40,8 +40,7 @@ final class HostFacts {
 
     /// Collects the facts of the hosts. Call this when it is known which nodes are lost.
     void read() {
-        if (builder.inventoryBuilder.policy().has(Behavior.AVOID_UNFIT_HOSTS))
-            incompatibilities.read();
+        if (builder.follows(Behavior.AVOID_UNFIT_HOSTS)) incompatibilities.read();
         for (Node host : builder.inventoryBuilder.nodes())
             if (host.isClusterNode() && builder.of(host).isClean())
                 for (HostFact fact :
@@ -96,8 +95,7 @@ final class HostFacts {
     /// Returns the hosts that can't run the VM. A host on which the VM runs without a failure is never among them. If the
     /// operator has used `--force`, only the bans on starts remain.
     UnfitHosts unfit(Primitive vm) {
-        if (!builder.inventoryBuilder.policy().has(Behavior.AVOID_UNFIT_HOSTS))
-            return UnfitHosts.NONE;
+        if (!builder.follows(Behavior.AVOID_UNFIT_HOSTS)) return UnfitHosts.NONE;
         UnfitHosts certain = defective(vm);
         if (!canHaveFacts(vm) || builder.of(vm).active.stream().anyMatch(it -> isForced(vm, it)))
             return certain;

@@ -2,7 +2,6 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.rule.RuleContext.Changes;
 import io.systole.cib.status.DiskJob;
-import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.TicketState;
 import io.systole.scheduler.alarm.SuspectedCrash;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
@@ -11,7 +10,6 @@ import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.MigrationEndpointFinder;
 import io.systole.scheduler.migrationhistory.RunningReport;
 import io.systole.scheduler.situation.DeferredFailure;
 import io.systole.scheduler.situation.FailedOperation;
@@ -42,7 +40,6 @@ public final class InterpretedStatus implements Situation {
     private final Inventory inventory;
     private final InventoryBuilder inventoryBuilder;
     private final SituationBuilder builder;
-    private final FailureCounts counts;
     private final OperationDigests digests;
     private final HistoryResolver resolver;
     private final List<NodeCondition> conditions;
@@ -59,18 +56,13 @@ public final class InterpretedStatus implements Situation {
     /// Caches the primitives that each name in the histories may stand for.
     private final Map<String, List<Primitive>> knownAs = new HashMap<>();
 
-    private InterpretedStatus(
-            SituationBuilder builder,
-            FailureCounts counts,
-            OperationDigests digests,
-            HistoryResolver resolver,
-            List<SuspectedCrash> suspectedCrashes) {
-        this.suspectedCrashes = List.copyOf(suspectedCrashes);
-        this.builder = builder;
-        this.inventoryBuilder = builder.inventoryBuilder;
-        this.counts = counts;
-        this.digests = digests;
-        this.resolver = resolver;
+    private InterpretedStatus(InventoryBuilder inventoryBuilder, List<StorageOutage> outages) {
+        this.inventoryBuilder = inventoryBuilder;
+        this.builder = new SituationBuilder(inventoryBuilder, outages);
+        this.digests = new OperationDigests(inventoryBuilder);
+        this.resolver = new HistoryResolver(builder);
+        new StatusInterpreter(builder, digests, resolver).read();
+        this.suspectedCrashes = List.copyOf(new AbsentGuests(builder).find());
         this.inventory = inventoryBuilder.freeze();
         this.conditions = conditions();
         this.activities =
@@ -99,16 +91,7 @@ public final class InterpretedStatus implements Situation {
     /// @param outages the outages of storage that an earlier reading has shown
     public static Situation read(InventoryBuilder inventoryBuilder, List<StorageOutage> outages) {
         for (StorageOutage it : outages) if (it.isOpen()) inventoryBuilder.changes().at(it.time());
-        var builder = new SituationBuilder(inventoryBuilder, outages);
-        var status = new OperationHistories(inventoryBuilder.cib().status());
-        var counts = new FailureCounts(builder, status);
-        var digests = new OperationDigests(inventoryBuilder);
-        var resolver =
-                new HistoryResolver(
-                        builder, new MigrationEndpointFinder(inventoryBuilder.policy(), status));
-        new StatusInterpreter(builder, status, counts, digests, resolver).read();
-        return new InterpretedStatus(
-                builder, counts, digests, resolver, new AbsentGuests(builder, status).find());
+        return new InterpretedStatus(inventoryBuilder, outages);
     }
 
     private List<NodeCondition> conditions() {
@@ -180,22 +163,22 @@ public final class InterpretedStatus implements Situation {
 
     @Override
     public boolean hasFailCounts(Node node) {
-        return counts.existOn(node);
+        return builder.counts.existOn(node);
     }
 
     @Override
     public int failCount(Primitive resource, Node node) {
-        return counts.withLaunched(resource, node).failures();
+        return builder.counts.withLaunched(resource, node).failures();
     }
 
     @Override
     public int ownFailCount(Primitive resource, Node node) {
-        return counts.effective(resource, node, Optional.empty()).failures();
+        return builder.counts.effective(resource, node, Optional.empty()).failures();
     }
 
     @Override
     public boolean canFence(Node node) {
-        return new FencingDemands(builder).isPossible(node);
+        return builder.fencing.isPossible(node);
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.systole.cib.status.NodeState;
 import io.systole.model.LenientParser;
 import io.systole.scheduler.inventory.ClusterOptions;
 import io.systole.scheduler.situation.FencingReason;
-import io.systole.scheduler.situation.NodeCondition;
+import io.systole.scheduler.situation.NodeCondition.FencingDemand;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -31,7 +31,7 @@ record Membership(
     record Assessment(
             boolean online,
             boolean pending,
-            Optional<NodeCondition.FencingDemand> fencing,
+            Optional<FencingDemand> fencing,
             OptionalLong recheckAt) {}
 
     static Membership of(
@@ -92,23 +92,13 @@ record Membership(
         if (!isMember()) return clean(/* isOnline= */ false);
         if (hasController()) return clean(join.equalsIgnoreCase("member"));
         if (!isExpectedUp()) return clean(/* isOnline= */ false);
-        return new Assessment(
-                /* online= */ false,
-                /* pending= */ false,
-                demand(FencingReason.OfNode.UNEXPECTEDLY_DOWN, /* considerPriorityDelay= */ false),
-                OptionalLong.empty());
+        return lost(FencingReason.OfNode.UNEXPECTEDLY_DOWN, /* considerPriorityDelay= */ false);
     }
 
     /// Assesses the node by Pacemaker's rules. The first condition that holds decides.
     private Assessment assessWithFencing(ClusterOptions options) {
         if (shuttingDown) return clean(hasController());
-        if (member < 0) {
-            return new Assessment(
-                    /* online= */ false,
-                    /* pending= */ false,
-                    demand(FencingReason.OfNode.NEVER_SEEN, /* considerPriorityDelay= */ false),
-                    OptionalLong.empty());
-        }
+        if (member < 0) return fence(FencingReason.OfNode.NEVER_SEEN);
         if (join.equals("banned")) return fence(FencingReason.OfNode.REJECTED);
         if (terminate) {
             boolean gone = !isMember() && !hasController() && join.equals("down");
@@ -117,13 +107,8 @@ record Membership(
         if (expected.isEmpty() || expected.equals("down")) return assessUnexpected(options);
         // The node was expected, and has left the membership. This may be a network split, so
         // `priority-fencing-delay` applies.
-        if (!isMember()) {
-            return new Assessment(
-                    /* online= */ false,
-                    /* pending= */ false,
-                    demand(FencingReason.OfNode.LEFT_MEMBERSHIP, /* considerPriorityDelay= */ true),
-                    OptionalLong.empty());
-        }
+        if (!isMember())
+            return lost(FencingReason.OfNode.LEFT_MEMBERSHIP, /* considerPriorityDelay= */ true);
         if (!hasController()) return fence(FencingReason.OfNode.CONTROLLER_GONE);
         return switch (join) {
             case "member" -> clean(/* isOnline= */ true);
@@ -155,15 +140,14 @@ record Membership(
     }
 
     private Assessment fence(FencingReason reason) {
-        return new Assessment(
-                isMember(),
-                /* pending= */ false,
-                demand(reason, /* considerPriorityDelay= */ false),
-                OptionalLong.empty());
+        var demand = Optional.of(new FencingDemand(reason, /* considerPriorityDelay= */ false));
+        return new Assessment(isMember(), /* pending= */ false, demand, OptionalLong.empty());
     }
 
-    private static Optional<NodeCondition.FencingDemand> demand(
-            FencingReason reason, boolean considerPriorityDelay) {
-        return Optional.of(new NodeCondition.FencingDemand(reason, considerPriorityDelay));
+    /// Returns the assessment of a node that must be fenced, and counts as offline even if it is a member.
+    private static Assessment lost(FencingReason reason, boolean considerPriorityDelay) {
+        var demand = Optional.of(new FencingDemand(reason, considerPriorityDelay));
+        return new Assessment(
+                /* online= */ false, /* pending= */ false, demand, OptionalLong.empty());
     }
 }

@@ -28,33 +28,25 @@ final class MigrationReader {
     private final NodeConditionBuilder here;
 
     private final OperationHistories status;
-    private final ActivityRecorder recorder;
 
     /// Whether a `migrate_from` is paired with a `migrate_to` only if it is not older, and a pending stop is ignored. Pacemaker
     /// does neither. It pairs a node's last `migrate_from` with any `migrate_to` between the same nodes, and it regards a stop as
     /// done as soon as the stop has begun.
     private final boolean matchesHalves;
 
-    MigrationReader(
-            SituationBuilder builder,
-            OperationHistories status,
-            Primitive resource,
-            NodeConditionBuilder node) {
+    MigrationReader(SituationBuilder builder, Primitive resource, NodeConditionBuilder node) {
         this.builder = builder;
         this.resource = resource;
         this.activity = builder.of(resource);
         this.here = node;
-        this.status = status;
-        this.matchesHalves = builder.inventoryBuilder.policy().has(Behavior.MATCH_MIGRATION_HALVES);
-        this.recorder = new ActivityRecorder(builder);
+        this.status = builder.histories;
+        this.matchesHalves = builder.follows(Behavior.MATCH_MIGRATION_HALVES);
     }
 
     /// Returns the name to look up in the histories. Pacemaker uses the instance's own id, such as `db:0`, and so finds nothing
     /// for anonymous instances.
     private String name() {
-        return builder.inventoryBuilder.policy().has(Behavior.MATCH_MIGRATION_HALVES)
-                ? activity.name()
-                : resource.id();
+        return matchesHalves ? activity.name() : resource.id();
     }
 
     private Optional<MigrationRoute> routeFromHere(HistoryEntry departure) {
@@ -90,12 +82,13 @@ final class MigrationReader {
         if (arrival.filter(it -> !it.isPending()).isPresent()) {
             // The arrival has failed.
             activeTarget.ifPresentOrElse(
-                    it -> recorder.add(resource, it, /* failed= */ true), this::giveUpMigrating);
+                    it -> builder.recorder.add(resource, it, /* failed= */ true),
+                    this::giveUpMigrating);
         } else if (online(target).isEmpty() || !status.isUnknownOn(target, name())) {
             // The arrival has no result yet, so the migration is half done. This branch is skipped
             // if the target is online and has no result for the resource: its probe will decide.
             if (activeTarget.isPresent()) {
-                recorder.add(resource, activeTarget.get(), /* failed= */ false);
+                builder.recorder.add(resource, activeTarget.get(), /* failed= */ false);
                 if (here.online) {
                     Node to = activeTarget.get().node;
                     activity.halfDone =
@@ -127,7 +120,7 @@ final class MigrationReader {
                 !status.isUnknownOn(target, name())
                         && !hasNewerState(target, Optional.of(departure), arrival);
         if (mayBeOnTarget) {
-            online(target).ifPresent(it -> recorder.add(resource, it, /* failed= */ false));
+            online(target).ifPresent(it -> builder.recorder.add(resource, it, /* failed= */ false));
         } else if (!actedSince(source, departure)) {
             // The migration says nothing about the target, but the source has not run a stop
             // since. Listing it in `leftovers` makes the plan stop the resource there.
@@ -148,7 +141,7 @@ final class MigrationReader {
                 !status.isUnknownOn(source, name())
                         && !hasNewerState(source, departure, Optional.of(arrival));
         if (mayBeOnSource)
-            online(source).ifPresent(it -> recorder.add(resource, it, /* failed= */ true));
+            online(source).ifPresent(it -> builder.recorder.add(resource, it, /* failed= */ true));
     }
 
     private Optional<HistoryEntry> arrival(HistoryEntry departure, MigrationRoute route) {

@@ -8,7 +8,6 @@ import io.systole.model.Role;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ChangeMonitor;
-import io.systole.scheduler.migrationhistory.DomainReports;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.migrationhistory.MigrationAttempt;
 import io.systole.scheduler.migrationhistory.MigrationConclusion;
@@ -57,16 +56,12 @@ final class MigrationStates {
     private final MigrationBackoff backoff;
     private final StrayGuests strays;
 
-    MigrationStates(
-            SituationBuilder builder,
-            OperationHistories status,
-            ProbedMigrations evidence,
-            DomainReports domains) {
+    MigrationStates(SituationBuilder builder, ProbedMigrations evidence) {
         this.builder = builder;
-        this.histories = status;
+        this.histories = builder.histories;
         this.evidence = evidence;
-        this.strays = new StrayGuests(builder, status, builder.facts, domains);
-        this.backoff = new MigrationBackoff(status, builder.inventoryBuilder);
+        this.strays = new StrayGuests(builder);
+        this.backoff = new MigrationBackoff(histories, builder.inventoryBuilder);
     }
 
     /// Whether a migration of the resource had an uncertain result, and nodes will be probed for it.
@@ -102,7 +97,7 @@ final class MigrationStates {
     /// Derives the status without regard to stray guests. Under the policy `pacemaker` only the recorded state counts.
     private MigrationStatus fromHistories(Primitive resource) {
         var activity = builder.of(resource);
-        if (!builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
+        if (!builder.follows(Behavior.PROBE_AFTER_FAILED_MIGRATION))
             return status(
                     activity,
                     recorded(resource, /* failures= */ 0),
@@ -122,8 +117,7 @@ final class MigrationStates {
         var maybeCopying = possiblyCopying(resource).filter(_ -> inDoubt.isEmpty());
         if (maybeCopying.isPresent()) {
             // The target of the hidden migration is unknown. So no leftover is stopped, because
-            // that
-            // stop might hit the arriving guest.
+            // that stop might hit the arriving guest.
             activity.leftovers.clear();
             return status(activity, maybeCopying.get(), /* decidesNode= */ true, failedTargets);
         }
@@ -300,7 +294,7 @@ final class MigrationStates {
         var activity = builder.of(resource);
         if (activity.active.contains(node)) return;
         activity.role = activity.activeRole();
-        new ActivityRecorder(builder).add(resource, builder.of(node), /* failed= */ false);
+        builder.recorder.add(resource, builder.of(node), /* failed= */ false);
     }
 
     /// Requests a stop on every node where the resource may run. The resource must stop anyway, so no node needs to be probed.
@@ -372,8 +366,7 @@ final class MigrationStates {
                 || activity.halfDone.isPresent()) return Optional.empty();
         for (Node host : activity.active)
             if (builder.of(host).isClean()
-                    && HiddenOperation.mayBeDeparture(
-                            histories.entries(host.name().value(), activity.name()))
+                    && HiddenOperation.mayBeDeparture(builder.entries(host, activity.name()))
                     && isWorthAProbe(resource))
                 return Optional.of(
                         new MigrationState.PossiblyCopying(host, cleanNodesExcept(host)));

@@ -75,7 +75,8 @@ final class NodeConditionBuilder {
 
     NodeCondition freeze() {
         return new NodeCondition(
-                NodeCondition.State.of(online, unclean),
+                online,
+                unclean,
                 standbyKind(),
                 maintenance,
                 shuttingDown,

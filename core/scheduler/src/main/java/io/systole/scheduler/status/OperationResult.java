@@ -28,7 +28,7 @@ record OperationResult(
     ///
     /// @param expired whether a failure no longer counts
     /// @param managed whether the cluster may act on the resource
-    /// @param masked  whether the entry is to be read as a [masked probe][#isMaskedProbe]
+    /// @param masked  whether the entry is to be read as a masked probe (`FailedOperation.isMaskedProbe`)
     static OperationResult of(
             HistoryEntry entry, boolean expired, boolean managed, boolean masked) {
         var status =
@@ -55,15 +55,6 @@ record OperationResult(
                     INVALID ->
                     result;
         };
-    }
-
-    /// Whether a probe has failed because the agent, or its configuration, doesn't exist on the node. Such a failure is *masked*:
-    /// it only shows that the resource doesn't run there.
-    static boolean isMaskedProbe(HistoryEntry entry) {
-        return entry.isProbe()
-                && (entry.exitCode() == ExitCode.NOT_INSTALLED
-                        || entry.exitCode() == ExitCode.INVALID_PARAMETER
-                        || entry.status() == ExecutionStatus.NOT_INSTALLED.code());
     }
 
     private static boolean isDegraded(HistoryEntry entry) {

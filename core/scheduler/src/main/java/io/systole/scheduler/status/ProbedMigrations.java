@@ -12,9 +12,7 @@ import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnFail;
-import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.DomainReports;
 import io.systole.scheduler.migrationhistory.FailedProbe;
 import io.systole.scheduler.migrationhistory.MigratedResource;
 import io.systole.scheduler.migrationhistory.MigrationAttempt;
@@ -41,7 +39,9 @@ final class ProbedMigrations {
     private final boolean isEnabled;
     private final SituationBuilder builder;
     private final OperationHistories status;
-    private final UncertainMigrations uncertainMigrations;
+
+    /// Each outcome is decided once, so that it stays the same while histories are being read.
+    private final Map<MigratedResource, Optional<MigrationConclusion>> outcomes = new HashMap<>();
 
     /// Caches the results of [#appliesTo].
     private final Map<Primitive, Boolean> applies = new HashMap<>();
@@ -49,14 +49,11 @@ final class ProbedMigrations {
     private final MigrationEndpointFinder endpoints;
     private final Map<Primitive, List<Node>> failedProbes = new HashMap<>();
 
-    ProbedMigrations(SituationBuilder builder, OperationHistories status, DomainReports domains) {
+    ProbedMigrations(SituationBuilder builder) {
         Policy policy = builder.inventoryBuilder.policy();
         this.isEnabled = policy.has(Behavior.PROBE_AFTER_FAILED_MIGRATION);
         this.builder = builder;
-        this.status = status;
-        this.uncertainMigrations =
-                new UncertainMigrations(
-                        status, builder.inventoryBuilder, domains, this::reachability);
+        this.status = builder.histories;
         this.endpoints = new MigrationEndpointFinder(policy, status);
     }
 
@@ -71,29 +68,37 @@ final class ProbedMigrations {
 
     /// Requests fencing for each source or target of an uncertain migration that has left the cluster while the resource may have
     /// run on it. Call this before histories are read, because their interpretation depends on which nodes are lost.
-    void fenceVanishedEnds(Primitive resource, FencingDemands fencing) {
+    void fenceVanishedEnds(Primitive resource) {
         if (!builder.inventoryBuilder.options().fencingEnabled()
                 || !resource.isUnique()
                 || resource.options().unmanaged()
                 || !appliesTo(resource)) return;
-        for (Node end : uncertainMigrations.vanishedEnds(MigratedResource.single(resource.id())))
+        for (Node end :
+                migrationsOf(MigratedResource.single(resource.id(), /* removed= */ false))
+                        .vanishedEnds())
             if (end.isClusterNode() && !builder.of(end).maintenance && !builder.of(end).pending)
-                fencing.request(end, new FencingReason.Active(resource, /* mayReconnect= */ false));
+                builder.fencing.request(
+                        end, new FencingReason.Active(resource, /* mayReconnect= */ false));
+    }
+
+    private UncertainMigrations migrationsOf(MigratedResource subject) {
+        return new UncertainMigrations(
+                subject, status, builder.inventoryBuilder, builder.domains, this::reachability);
     }
 
     private Optional<MigrationConclusion> outcome(Primitive resource, Node node) {
-        return appliesTo(resource)
-                ? uncertainMigrations.of(subject(resource, node), resource)
-                : Optional.empty();
+        if (!appliesTo(resource)) return Optional.empty();
+        var subject = subject(resource, node);
+        if (!builder.domains.areNeededFor(resource) && status.migrations(subject.name()).isEmpty())
+            return Optional.empty();
+        return outcomes.computeIfAbsent(subject, it -> migrationsOf(it).conclusion(resource));
     }
 
     /// Identifies the resource in the histories. An anonymous clone instance has no name of its own there, so it is
     /// identified by its node, and by the other end of its migration.
     private MigratedResource subject(Primitive resource, Node node) {
         if (resource.isUnique())
-            return resource.isRemoved()
-                    ? MigratedResource.removed(resource.id())
-                    : MigratedResource.single(resource.id());
+            return MigratedResource.single(resource.id(), resource.isRemoved());
         String host = node.name().value();
         String name = builder.of(resource).name();
         return endpoints
@@ -124,8 +129,7 @@ final class ProbedMigrations {
 
     private boolean leavesFailureToPolicy(Primitive resource, TaskName task) {
         var options =
-                OperationOptions.of(
-                        builder.inventoryBuilder, resource, task, Interval.ONCE, Optional.empty());
+                builder.inventoryBuilder.operation(resource, task, Interval.ONCE, Optional.empty());
         return MigrationOptions.leavesFailureToPolicy(options);
     }
 
@@ -162,9 +166,8 @@ final class ProbedMigrations {
     /// no longer shows where the resource runs, and for one on a node about which the probes have led to a conclusion.
     boolean evaluates(Primitive resource, Node node, HistoryEntry entry) {
         if (!entry.task().isMigration() || !appliesTo(resource)) return false;
-        var subject = subject(resource, node);
-        return uncertainMigrations.isOutdated(subject, entry, node.name().value())
-                || uncertainMigrations.of(subject, resource).flatMap(it -> it.at(node)).isPresent();
+        return migrationsOf(subject(resource, node)).isOutdated(entry, node.name().value())
+                || outcome(resource, node).flatMap(it -> it.at(node)).isPresent();
     }
 
     /// Whether a probe has found the resource running without problems, or it has migrated away. Either result cancels earlier
@@ -184,7 +187,7 @@ final class ProbedMigrations {
     OnFail apply(Primitive resource, NodeConditionBuilder node, OnFail onFail) {
         if (resource.isUnique()
                 && status.isUneventful(resource.id())
-                && !uncertainMigrations.needsReports(resource)) return onFail;
+                && !builder.domains.areNeededFor(resource)) return onFail;
         var place = outcome(resource, node.node).flatMap(it -> it.at(node.node));
         var activity = builder.of(resource);
         // If no uncertain migration concerns this node, only a failed probe may need a correction.
@@ -223,8 +226,7 @@ final class ProbedMigrations {
         if (!resource.options().unmanaged()) return false;
         var entries =
                 HistoryOrder.withLateFailureLast(
-                        HistoryOrder.sorted(
-                                status.entries(node.name().value(), builder.of(resource).name())));
+                        HistoryOrder.sorted(builder.entries(node, builder.of(resource).name())));
         return !entries.isEmpty()
                 && entries.getLast().isRecurring()
                 && entries.getLast().exitCode() == ExitCode.NOT_RUNNING;
@@ -271,7 +273,6 @@ final class ProbedMigrations {
 
     /// Whether the resource runs on that end of its half-finished migration; empty without a later report from there.
     Optional<Boolean> runsOn(Primitive resource, Node end, MigrationAttempt attempt) {
-        return uncertainMigrations.runsOn(
-                subject(resource, end), end, attempt.source(), attempt.target());
+        return migrationsOf(subject(resource, end)).runsOn(end, attempt.source(), attempt.target());
     }
 }

@@ -8,12 +8,7 @@ import io.systole.scheduler.inventory.Primitive;
 import java.util.Optional;
 
 /// Determines the condition of remote and guest nodes from the resources that connect to them.
-final class RemoteNodeConditions {
-    private final SituationBuilder builder;
-
-    RemoteNodeConditions(SituationBuilder builder) {
-        this.builder = builder;
-    }
+record RemoteNodeConditions(SituationBuilder builder) {
 
     /// Decides whether the node is online, by Pacemaker's rules: its connection must be started, and neither the connection
     /// nor the node's VM or container may have failed or stopped. A guest node whose VM has failed, or whose host is lost,

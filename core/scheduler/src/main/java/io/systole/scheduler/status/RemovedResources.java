@@ -7,12 +7,7 @@ import io.systole.scheduler.situation.ScoreChange;
 
 /// Adds the resources that have a history on a node but are no longer configured (orphans). They are stopped, or left alone if
 /// `stop-orphan-resources` is false.
-final class RemovedResources {
-    private final SituationBuilder builder;
-
-    RemovedResources(SituationBuilder builder) {
-        this.builder = builder;
-    }
+record RemovedResources(SituationBuilder builder) {
 
     Primitive add(ResourceHistory history) {
         var resource = builder.inventoryBuilder.addRemoved(history);

@@ -2,6 +2,7 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.OperationHistories;
 import io.systole.model.Behavior;
 import io.systole.model.Interval;
 import io.systole.model.Score;
@@ -10,9 +11,11 @@ import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.DomainReports;
 import io.systole.scheduler.migrationhistory.MigrationAttempt;
 import io.systole.scheduler.situation.DeferredFailure;
 import io.systole.scheduler.situation.FailedOperation;
+import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.ScoreChange;
 import io.systole.scheduler.storage.StorageOutage;
@@ -23,13 +26,18 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The shared state of all classes that read the status: a builder for each node and resource, and lists of what was
-/// found.
+/// The shared state of all classes that read the status: the histories, a builder for each node and resource, and lists
+/// of what was found.
 final class SituationBuilder {
     private static final Interval STORAGE_RETRY = new Interval(30_000);
 
     final InventoryBuilder inventoryBuilder;
+    final OperationHistories histories;
+    final DomainReports domains;
     final StorageHistories storage;
+    final ActivityRecorder recorder = new ActivityRecorder(this);
+    final FencingDemands fencing = new FencingDemands(this);
+    final FailureCounts counts = new FailureCounts(this);
     final HostFacts facts = new HostFacts(this);
     final List<RecoveryNeed> recoveryNeeds = new ArrayList<>();
     final List<UnconfirmedFailure> unconfirmedFailures = new ArrayList<>();
@@ -45,6 +53,17 @@ final class SituationBuilder {
     SituationBuilder(InventoryBuilder inventoryBuilder, List<StorageOutage> outages) {
         this.storage = new StorageHistories(inventoryBuilder.policy(), outages);
         this.inventoryBuilder = inventoryBuilder;
+        this.histories = new OperationHistories(inventoryBuilder.cib().status());
+        this.domains = new DomainReports(inventoryBuilder, histories);
+    }
+
+    boolean follows(Behavior behavior) {
+        return inventoryBuilder.policy().has(behavior);
+    }
+
+    /// Returns the node's history of the resource with this name, in document order.
+    List<HistoryEntry> entries(Node node, String name) {
+        return histories.entries(node.name().value(), name);
     }
 
     NodeConditionBuilder of(Node node) {
@@ -62,8 +81,7 @@ final class SituationBuilder {
         var builder = resources.get(resource.index());
         if (builder == null) {
             builder = new ActivityBuilder(resource);
-            if (inventoryBuilder.policy().has(Behavior.FOLLOW_UNMANAGED_PARENT))
-                builder.followUnmanagedParent();
+            if (follows(Behavior.FOLLOW_UNMANAGED_PARENT)) builder.followUnmanagedParent();
             if (mayBootLate(resource)) builder.failureTimeout = STORAGE_RETRY;
             resources.set(resource.index(), builder);
         }
@@ -83,6 +101,17 @@ final class SituationBuilder {
                 && resource instanceof Primitive it
                 && it.agent().isStorage()
                 && !resource.options().failureTimeout().isRecurring();
+    }
+
+    /// Requests a stop of the resource. If it is managed and the node can no longer run the stop, its fencing is requested
+    /// too, unless the node is unclean, and so due for fencing already. An offline guest node counts as unreachable only if
+    /// its VM must be restarted (`needsReset`).
+    void requestStop(Primitive resource, NodeConditionBuilder node) {
+        recoveryNeeds.add(new RecoveryNeed.StopWanted(resource, node.node));
+        boolean unreachable = !node.online && (!node.node.isGuest() || node.needsReset);
+        if (unreachable && of(resource).managed && !node.unclean) {
+            fencing.request(node.node, FencingReason.OfNode.STOP_IMPOSSIBLE);
+        }
     }
 
     /// Bans this resource and all its descendants.

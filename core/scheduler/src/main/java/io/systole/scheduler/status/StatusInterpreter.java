@@ -1,7 +1,6 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.NodeState;
-import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.model.Behavior;
 import io.systole.model.LenientParser;
@@ -11,15 +10,11 @@ import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.DomainReports;
 import io.systole.scheduler.service.ServiceHealth;
 import io.systole.scheduler.service.ServiceWait;
 import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.OperationDigests;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
 
 /// Runs the steps that read a CIB's status section, in this order. First come the states of cluster nodes. Then come the
@@ -28,42 +23,26 @@ import java.util.Optional;
 final class StatusInterpreter {
     private final InventoryBuilder inventoryBuilder;
     private final SituationBuilder builder;
-    private final FencingDemands fencing;
     private final RemoteNodeConditions remoteNodes;
     private final HistoryResolver resolver;
     private final HistoryReader histories;
     private final ProbedMigrations migrations;
     private final MigrationStates states;
     private final DisconnectedGuests guests;
-    private final RecoveryRequests requests;
-
-    /// The containers of bundles that [FailureHandling] wants stopped. Where they run is known only after all histories.
-    private final Deque<Primitive> containersToStop = new ArrayDeque<>();
+    private final FailureHandling failureHandling;
 
     StatusInterpreter(
-            SituationBuilder builder,
-            OperationHistories status,
-            FailureCounts counts,
-            OperationDigests digests,
-            HistoryResolver resolver) {
+            SituationBuilder builder, OperationDigests digests, HistoryResolver resolver) {
         this.builder = builder;
         this.inventoryBuilder = builder.inventoryBuilder;
-        this.fencing = new FencingDemands(builder);
         this.remoteNodes = new RemoteNodeConditions(builder);
         this.resolver = resolver;
-        this.requests = new RecoveryRequests(builder, fencing);
-        var expiry = new FailureExpiry(builder, counts, digests, status);
-        var domains = new DomainReports(inventoryBuilder, status);
-        this.migrations = new ProbedMigrations(builder, status, domains);
-        this.states = new MigrationStates(builder, status, migrations, domains);
+        var expiry = new FailureExpiry(builder, digests);
+        this.migrations = new ProbedMigrations(builder);
+        this.states = new MigrationStates(builder, migrations);
         this.guests = new DisconnectedGuests(builder, states);
-        var failureHandling =
-                new FailureHandling(builder, requests, resolver, guests, containersToStop);
-        this.histories =
-                new HistoryReader(
-                        new HistoryContext(builder, status, requests, counts, expiry, migrations),
-                        resolver,
-                        failureHandling);
+        this.failureHandling = new FailureHandling(builder, resolver, guests);
+        this.histories = new HistoryReader(builder, expiry, migrations, resolver, failureHandling);
     }
 
     void read() {
@@ -71,16 +50,12 @@ final class StatusInterpreter {
         for (NodeState state : inventoryBuilder.cib().status().nodes()) readState(state);
         // Request fencing for each source or target of an uncertain migration that has left the
         // cluster. This comes first, because the histories of a lost node are read differently.
-        for (Resource resource : inventoryBuilder.topLevel())
-            resource.forEachPrimitive(it -> migrations.fenceVanishedEnds(it, fencing));
+        inventoryBuilder.forEachPrimitive(migrations::fenceVanishedEnds);
         // A history may show that a connection is up, which makes the history of its node readable
         // in the next pass.
         while (readHistories(/* isLastPass= */ false)) {}
         readHistories(/* isLastPass= */ true);
-        for (Primitive container : containersToStop) {
-            builder.currentNode(container)
-                    .ifPresent(node -> requests.stop(container, builder.of(node)));
-        }
+        failureHandling.stopContainers();
         concludeFromAllHistories();
     }
 
@@ -90,8 +65,7 @@ final class StatusInterpreter {
         for (Node node : inventoryBuilder.nodes()) remoteNodes.settle(node);
         // The host facts depend on which nodes are lost.
         builder.facts.read();
-        for (Resource resource : inventoryBuilder.topLevel())
-            resource.forEachPrimitive(it -> builder.of(it).migrations = states.of(it));
+        inventoryBuilder.forEachPrimitive(it -> builder.of(it).migrations = states.of(it));
         // Recover the resources that were not found with their changed parameters.
         histories.recoverMissed();
         // A lost node can't repeat its failed monitors, so they count now.
@@ -99,14 +73,12 @@ final class StatusInterpreter {
         // Leave alone the guest nodes whose VM is in doubt.
         guests.settle();
         // Note for each VM the hosts that can't run it, and the disk job that delays its migration.
-        for (Resource resource : inventoryBuilder.topLevel())
-            resource.forEachPrimitive(it -> {
-                builder.of(it).unfit = builder.facts.unfit(it);
-                builder.facts.readJob(it);
-            });
+        inventoryBuilder.forEachPrimitive(it -> {
+            builder.of(it).unfit = builder.facts.unfit(it);
+            builder.facts.readJob(it);
+        });
         if (inventoryBuilder.policy().has(Behavior.AWAIT_SERVICE_IN_BACKGROUND))
-            for (Resource resource : inventoryBuilder.topLevel())
-                resource.forEachPrimitive(this::readServiceWait);
+            inventoryBuilder.forEachPrimitive(this::readServiceWait);
     }
 
     /// Notes whether the VM's first service check after its start is still running, so that its dependants wait.
@@ -161,7 +133,7 @@ final class StatusInterpreter {
         if (!inventoryBuilder.cib().hasQuorum()
                 && node.online
                 && inventoryBuilder.options().noQuorum() == NoQuorum.FENCE) {
-            fencing.request(node.node, FencingReason.OfNode.NO_QUORUM);
+            builder.fencing.request(node.node, FencingReason.OfNode.NO_QUORUM);
         }
     }
 
@@ -183,7 +155,7 @@ final class StatusInterpreter {
         assessment
                 .recheckAt()
                 .ifPresent(at -> inventoryBuilder.changes().at(Instant.ofEpochSecond(at)));
-        assessment.fencing().ifPresent(demand -> fencing.request(node.node, demand));
+        assessment.fencing().ifPresent(demand -> builder.fencing.request(node.node, demand));
         if (!node.online || node.shuttingDown) node.recordScore = Score.MINUS_INFINITY;
     }
 

@@ -3,11 +3,9 @@ package io.systole.scheduler.status;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
 import io.systole.cib.status.HostFact.DomainState;
-import io.systole.cib.status.OperationHistories;
 import io.systole.model.Behavior;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.DomainReports;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.MigrationStatus;
 import io.systole.scheduler.migrationhistory.RunningReport;
@@ -22,11 +20,7 @@ import java.util.stream.Stream;
 ///
 /// A report is *hidden* if the agent on that host can't find the guest, for example because the definition is missing. A
 /// probe there would prove nothing.
-record StrayGuests(
-        SituationBuilder builder,
-        OperationHistories status,
-        HostFacts facts,
-        DomainReports domains) {
+record StrayGuests(SituationBuilder builder) {
 
     /// @param host    where the VM counts as running
     /// @param reports the reports of all hosts whose hypervisor runs the guest
@@ -37,10 +31,10 @@ record StrayGuests(
     /// host on which the histories show it healthy, or else the reporting host. Returns empty if the histories explain all
     /// reports, or will do so when a migration or its probes have ended.
     Optional<Finding> find(Primitive vm, MigrationStatus known) {
-        List<RunningReport> reports = facts.running(vm);
+        List<RunningReport> reports = builder.facts.running(vm);
         var activity = builder.of(vm);
         if (reports.isEmpty()
-                || !builder.inventoryBuilder.policy().has(Behavior.RESPECT_STRAY_GUESTS)
+                || !builder.follows(Behavior.RESPECT_STRAY_GUESTS)
                 || (!activity.managed && !isOnlyHidden(activity, reports))
                 || resolvesItself(known)) return Optional.empty();
         // In the state `Unseen` the VM's host is only assumed, because the agent on the migration's
@@ -60,7 +54,7 @@ record StrayGuests(
         // the hosts involved can't wait: it is being evacuated or has passed its shutdown deadline.
         if (healthyHost.isPresent()
                 && !Stream.concat(healthyHost.stream(), reports.stream().map(RunningReport::host))
-                        .allMatch(facts::canWait)) return Optional.empty();
+                        .allMatch(builder.facts::canWait)) return Optional.empty();
         // Schedule again when a report expires.
         reports.forEach(it -> builder.inventoryBuilder.ruleChanges().at(it.fact().expiry()));
 
@@ -95,11 +89,11 @@ record StrayGuests(
     }
 
     private boolean isAbsent(Primitive vm, Node host) {
-        return domains.current(vm, host).equals(Optional.of(DomainState.ABSENT));
+        return builder.domains.current(vm, host).equals(Optional.of(DomainState.ABSENT));
     }
 
     private boolean hasJustBeenProbed(Primitive vm, Node host) {
-        var entries = HistoryOrder.sorted(status.entries(host.name().value(), vm.id()));
+        var entries = HistoryOrder.sorted(builder.entries(host, vm.id()));
         return !entries.isEmpty() && entries.getLast().isProbe();
     }
 
@@ -122,7 +116,7 @@ record StrayGuests(
     }
 
     private boolean isProbedSince(Primitive vm, RunningReport report) {
-        return status.entries(report.host().name().value(), vm.id()).stream()
+        return builder.entries(report.host(), vm.id()).stream()
                 .filter(HistoryEntry::isProbe)
                 .anyMatch(it ->
                         it.isCompleted()
@@ -132,15 +126,14 @@ record StrayGuests(
     /// Overrides the histories: the VM runs on this host only, has not failed, and needs no stop.
     private void countAsRunning(Primitive vm, Node host) {
         var activity = builder.of(vm);
-        var recorder = new ActivityRecorder(builder);
         for (Node other : List.copyOf(activity.active))
-            if (other != host) recorder.remove(vm, builder.of(other));
+            if (other != host) builder.recorder.remove(vm, builder.of(other));
         builder.recoveryNeeds.removeIf(
                 it -> it instanceof RecoveryNeed.StopWanted stop && stop.resource() == vm);
         activity.halfDone = Optional.empty();
         activity.failed = false;
         activity.stopToRecover = false;
         activity.role = activity.activeRole();
-        recorder.add(vm, builder.of(host), /* failed= */ false);
+        builder.recorder.add(vm, builder.of(host), /* failed= */ false);
     }
 }

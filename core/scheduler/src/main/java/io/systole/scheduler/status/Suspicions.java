@@ -11,7 +11,6 @@ import io.systole.scheduler.hostfact.UnfitHosts;
 import io.systole.scheduler.hostfact.UnfitHosts.Abandoned;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,11 +26,9 @@ final class Suspicions {
     /// Call this when it is known where the VMs run.
     Suspicions(SituationBuilder builder) {
         this.builder = builder;
-        for (Resource resource : builder.inventoryBuilder.topLevel())
-            resource.forEachPrimitive(vm ->
-                    suspects.addAll(
-                            SuspectedHost.of(
-                                    vm, builder.of(vm).failedCheck(), builder.of(vm).active)));
+        builder.inventoryBuilder.forEachPrimitive(vm ->
+                suspects.addAll(
+                        SuspectedHost.of(vm, builder.of(vm).failedCheck(), builder.of(vm).active)));
         suspects.removeIf(it -> builder.inventoryBuilder.node(it.host().value()).isEmpty());
     }
 

@@ -34,31 +34,23 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
     public List<AvoidedTarget> of(Primitive resource, String name) {
         // Most resources have neither a migration nor a failure in their histories.
         if (status.isUneventful(name)) return List.of();
-        var options = MigrationOptions.of(resource);
         var failed = new ArrayList<AvoidedTarget>();
         var all =
                 status.migrations(name).stream().filter(RecordedMigration::namesBothNodes).toList();
-        for (Node target : inventoryBuilder.nodes()) {
-            var attempts =
-                    all.isEmpty()
-                            ? all
-                            : all.stream().filter(it -> it.goesTo(target.name().value())).toList();
-            avoidance(resource, name, target, attempts, all, options).ifPresent(failed::add);
-        }
+        for (Node target : inventoryBuilder.nodes())
+            avoidance(resource, name, target, all).ifPresent(failed::add);
         return List.copyOf(failed);
     }
 
     /// Returns the backoff of one target; empty if no migration to it has failed since the last success or start.
     ///
-    /// @param attempts the recorded migrations to this target
-    /// @param all      the recorded migrations to any target
+    /// @param all the recorded migrations to any target
     private Optional<AvoidedTarget> avoidance(
-            Primitive resource,
-            String name,
-            Node target,
-            List<RecordedMigration> attempts,
-            List<RecordedMigration> all,
-            MigrationOptions options) {
+            Primitive resource, String name, Node target, List<RecordedMigration> all) {
+        var attempts =
+                all.isEmpty()
+                        ? all
+                        : all.stream().filter(it -> it.goesTo(target.name().value())).toList();
         long failedAt = lastFailure(name, target, attempts);
         if (failedAt <= 0 || lastSuccess(attempts) > failedAt) return Optional.empty();
         Optional<HistoryEntry> start = lastStart(name);
@@ -85,7 +77,7 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
         Instant until =
                 wasAborted
                         ? lastFailed.get().entry().began()
-                        : Instant.ofEpochSecond(backoffStart).plus(backOff(options, failures));
+                        : Instant.ofEpochSecond(backoffStart).plus(backOff(resource, failures));
         boolean isOver = wasAborted || !inventoryBuilder.now().isBefore(until);
         if (!isOver) inventoryBuilder.changes().at(until);
         return Optional.of(
@@ -114,7 +106,8 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
     }
 
     /// Returns `migration-backoff`, doubled for each failure after the first, up to `migration-backoff-max`.
-    private static Duration backOff(MigrationOptions options, int failures) {
+    private static Duration backOff(Primitive resource, int failures) {
+        var options = MigrationOptions.of(resource);
         Duration backOff = options.backOff();
         for (int i = 1; i < failures && backOff.compareTo(options.longestBackOff()) < 0; i++)
             backOff = backOff.multipliedBy(2);
