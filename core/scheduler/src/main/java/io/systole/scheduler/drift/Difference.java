@@ -95,7 +95,11 @@ public sealed interface Difference {
     /// @param afterFencingOf the remote node whose fencing, if it happens, comes first
     record ClearFailures(
             Primitive resource, Node node, String reason, Optional<Node> afterFencingOf)
-            implements Difference {}
+            implements Difference {
+        ClearFailures(Primitive resource, Node node, String reason) {
+            this(resource, node, reason, /* afterFencingOf= */ Optional.empty());
+        }
+    }
 
     /// A fence device has changed, so nodes must be unfenced again.
     record Unfence(Primitive resource, Node node, String reason) implements Difference {}

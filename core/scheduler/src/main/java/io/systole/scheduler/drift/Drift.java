@@ -5,7 +5,6 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.Situation;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,21 +26,18 @@ public final class Drift {
     private final ReloadOrRestart comparison;
     private final List<Difference> differences;
     private final List<DeferredComparison> deferredComparisons;
-    private final Set<Resource> agentChanged;
+    private final Set<Resource> agentChanged = new HashSet<>();
     private final Set<Resource> replaced = new HashSet<>();
     private final Set<Resource> redefined = new HashSet<>();
     private final Set<Resource> awaitingChangeMonitor = new HashSet<>();
 
-    private Drift(
-            ReloadOrRestart comparison,
-            List<Difference> differences,
-            List<DeferredComparison> deferredComparisons,
-            Set<Resource> agentChanged) {
+    private Drift(ReloadOrRestart comparison, DriftSearch search) {
         this.comparison = comparison;
-        this.differences = List.copyOf(differences);
-        this.deferredComparisons = List.copyOf(deferredComparisons);
-        this.agentChanged = agentChanged;
+        this.differences = List.copyOf(search.differences());
+        this.deferredComparisons = List.copyOf(search.deferredComparisons());
         for (Difference difference : differences) {
+            if (difference instanceof Difference.AgentChanged)
+                agentChanged.add(difference.resource());
             if (difference instanceof Difference.Replaced
                     || difference instanceof Difference.Inconclusive)
                 replaced.add(difference.resource());
@@ -55,11 +51,7 @@ public final class Drift {
         var comparison = new ReloadOrRestart(situation, secrets);
         var search = new DriftSearch(situation, comparison);
         search.run();
-        return new Drift(
-                comparison,
-                search.differences(),
-                search.deferredComparisons(),
-                search.agentChanged());
+        return new Drift(comparison, search);
     }
 
     /// Returns the differences by node in natural name order, and for each node in the order of its history.
@@ -100,15 +92,12 @@ public final class Drift {
     /// @param host where the container will run, otherwise where it runs now
     public List<Difference> settle(DeferredComparison deferred, Optional<Node> host) {
         var address = host.map(node -> node.name().value());
-        var found = new ArrayList<Difference>();
-        switch (deferred) {
+        return switch (deferred) {
             case DeferredComparison.OfOperation(var connection, var node, var entry) ->
-                    comparison.judge(
-                            connection, node, entry, /* rescheduled= */ false, address, found);
+                    comparison.judge(connection, node, entry, /* rescheduled= */ false, address);
             case DeferredComparison.OfFailure(var connection, var node, var entry) ->
-                    comparison.judgeFailure(connection, node, entry, address, found);
-        }
-        return found;
+                    comparison.judgeFailure(connection, node, entry, address);
+        };
     }
 
     /// Returns the changes found so far that concern only secrets.

@@ -9,20 +9,17 @@ import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.BundleAddress;
 import io.systole.scheduler.situation.DeferredFailure;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// Searches the histories for [Difference]s from the configuration, on all nodes on which a difference can be resolved.
 final class DriftSearch {
@@ -31,9 +28,6 @@ final class DriftSearch {
     private final KeptChanges keptChanges;
     private final List<Difference> differences = new ArrayList<>();
     private final List<DeferredComparison> deferredComparisons = new ArrayList<>();
-
-    /// The running resources for which another agent is configured now.
-    private final Set<Resource> agentChanged = new HashSet<>();
 
     private final IdentityHashMap<ResourceHistory, OperationHistory> parsedHistories;
 
@@ -52,10 +46,6 @@ final class DriftSearch {
 
     List<DeferredComparison> deferredComparisons() {
         return deferredComparisons;
-    }
-
-    Set<Resource> agentChanged() {
-        return agentChanged;
     }
 
     void run() {
@@ -122,10 +112,7 @@ final class DriftSearch {
         if (resource.isFenceDevice()) {
             differences.add(new Difference.Unfence(resource, node, "Device definition changed"));
         }
-        if (active) {
-            differences.add(new Difference.AgentChanged(resource, node));
-            agentChanged.add(resource);
-        }
+        if (active) differences.add(new Difference.AgentChanged(resource, node));
         cleanUp(resource, node);
     }
 
@@ -185,14 +172,12 @@ final class DriftSearch {
     ///     expired
     private List<Difference> compare(
             Primitive resource, Node node, HistoryEntry entry, boolean rescheduled) {
-        var found = new ArrayList<Difference>(0);
         if (BundleAddress.dependsOnHost(
                 resource, () -> situation.parameters(resource, Optional.of(node)))) {
             deferredComparisons.add(new DeferredComparison.OfOperation(resource, node, entry));
-        } else {
-            comparison.judge(
-                    resource, node, entry, rescheduled, /* address= */ Optional.empty(), found);
+            return List.of();
         }
-        return found;
+        return comparison.judge(
+                resource, node, entry, rescheduled, /* address= */ Optional.empty());
     }
 }

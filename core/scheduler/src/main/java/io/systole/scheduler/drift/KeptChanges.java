@@ -69,11 +69,7 @@ public final class KeptChanges {
         if (answerIndex < 0) {
             if (hasOnlyFailedConfirmation(resource, history))
                 found.add(
-                        new Difference.ClearFailures(
-                                resource,
-                                node,
-                                "the new guest has started",
-                                /* afterFencingOf= */ Optional.empty()));
+                        new Difference.ClearFailures(resource, node, "the new guest has started"));
             return found;
         }
         HistoryEntry answer = entries.get(answerIndex);
@@ -128,12 +124,7 @@ public final class KeptChanges {
             var cancel = ReloadOrRestart.cancel(resource, history.node(), entry, reason);
             steps.add(hasOnlyFailed ? new Difference.FailedConfirmation(cancel) : cancel);
             if (entry.isLastFailure())
-                steps.add(
-                        new Difference.ClearFailures(
-                                resource,
-                                history.node(),
-                                reason,
-                                /* afterFencingOf= */ Optional.empty()));
+                steps.add(new Difference.ClearFailures(resource, history.node(), reason));
         }
         return steps;
     }

@@ -38,37 +38,30 @@ final class ReloadOrRestart {
                 resource, node, entry.task(), entry.interval(), callId, reason);
     }
 
-    /// Adds the entry's differences to `found`. If the operation has changed, also requests that any fail count is cleared.
+    /// Returns the entry's differences. If the operation has changed, also requests that any fail count is cleared.
     ///
     /// @param rescheduled the operation must be run again although nothing has changed
     /// @param address for the connection of a bundle, the name of the container's host; otherwise empty
-    void judge(
+    List<Difference> judge(
             Primitive resource,
             Node node,
             HistoryEntry entry,
             boolean rescheduled,
-            Optional<String> address,
-            List<Difference> found) {
+            Optional<String> address) {
+        var found = new ArrayList<Difference>(0);
         if (addDifferences(resource, node, entry, rescheduled, address, found)
                 && situation.ownFailCount(resource, node) > 0) {
             found.add(clear(resource, node, "action definition changed"));
         }
+        return found;
     }
 
     /// Clears a recorded failure if the parameters have changed since.
-    void judgeFailure(
-            Primitive resource,
-            Node node,
-            HistoryEntry entry,
-            Optional<String> address,
-            List<Difference> found) {
-        var result =
-                situation
-                        .digests()
-                        .compare(resource, node, entry, /* rescheduled= */ false, address);
-        if (result != Comparison.SAME && result != Comparison.UNKNOWN) {
-            found.add(clear(resource, node, "resource parameters have changed"));
-        }
+    List<Difference> judgeFailure(
+            Primitive resource, Node node, HistoryEntry entry, Optional<String> address) {
+        return situation.digests().haveChanged(resource, node, entry, address)
+                ? List.of(clear(resource, node, "resource parameters have changed"))
+                : List.of();
     }
 
     /// Requests that the fail count is cleared. For a remote connection with a `reconnect_interval`, any fencing of the

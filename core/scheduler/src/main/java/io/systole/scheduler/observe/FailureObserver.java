@@ -5,6 +5,7 @@ import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.Score;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.observe.FailureSummary.Detail;
 import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.Situation;
 import java.time.Instant;
@@ -62,31 +63,23 @@ final class FailureObserver {
     /// Describes a failed operation, with the details and the wording of Pacemaker's status display.
     private static FailureSummary.Operation operation(FailedOperation failed) {
         var entry = failed.entry();
-        var details = new ArrayList<FailureSummary.Detail>();
-        details.add(
-                new FailureSummary.Detail(
-                        "call", Long.toString(entry.callId()), /* quoted= */ false));
+        var details = new ArrayList<Detail>();
+        details.add(new Detail("call", Long.toString(entry.callId()), /* quoted= */ false));
         String status =
                 ExecutionStatus.of(entry.status())
                         .map(ExecutionStatus::toString)
                         .orElse("UNKNOWN!");
-        details.add(new FailureSummary.Detail("status", status, /* quoted= */ true));
+        details.add(new Detail("status", status, /* quoted= */ true));
         entry.attribute("exit-reason")
                 .filter(reason -> !reason.isEmpty())
                 .ifPresent(reason ->
-                        details.add(
-                                new FailureSummary.Detail(
-                                        "exitreason", reason, /* quoted= */ true)));
+                        details.add(new Detail("exitreason", reason, /* quoted= */ true)));
         if (entry.lastChange() > 0)
-            details.add(
-                    new FailureSummary.Detail(
-                            "last-rc-change", time(entry.lastChange()), /* quoted= */ true));
+            details.add(new Detail("last-rc-change", time(entry.lastChange()), /* quoted= */ true));
         duration(entry, "queue-time")
-                .ifPresent(ms ->
-                        details.add(new FailureSummary.Detail("queued", ms, /* quoted= */ false)));
+                .ifPresent(ms -> details.add(new Detail("queued", ms, /* quoted= */ false)));
         duration(entry, "exec-time")
-                .ifPresent(ms ->
-                        details.add(new FailureSummary.Detail("exec", ms, /* quoted= */ false)));
+                .ifPresent(ms -> details.add(new Detail("exec", ms, /* quoted= */ false)));
         return new FailureSummary.Operation(
                 entry.key(),
                 failed.node().name().value(),

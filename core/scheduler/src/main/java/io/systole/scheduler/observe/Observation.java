@@ -15,9 +15,6 @@ import io.systole.scheduler.constraint.StorageTies;
 import io.systole.scheduler.hostfact.StrayGuest;
 import io.systole.scheduler.hostfact.SuspectedHost;
 import io.systole.scheduler.hostfact.UnfitHosts;
-import io.systole.scheduler.inventory.Bundle;
-import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnFail;
 import io.systole.scheduler.inventory.Primitive;
@@ -83,45 +80,24 @@ public final class Observation {
             resources.observeTopLevel(resource).ifPresent(statuses::add);
         return new ObservedCluster(
                 inventory.options().maintenanceMode(),
-                new InstanceCounter().of(inventory.topLevel()),
+                countInstances(),
                 inventory.nodes().stream().map(nodes::observe).toList(),
                 statuses);
     }
 
     /// Counts the primitives and clone instances. A removed resource counts only while it still runs.
-    private final class InstanceCounter {
-        private int instances;
-        private int disabled;
-        private int blocked;
-
-        ObservedCluster.Count of(List<Resource> resources) {
-            resources.forEach(this::count);
-            return new ObservedCluster.Count(instances, disabled, blocked);
-        }
-
-        private void count(Resource resource) {
-            switch (resource) {
-                case Primitive primitive -> count(primitive);
-                case Bundle bundle -> {
-                    for (var replica : bundle.replicas()) {
-                        replica.address().ifPresent(this::count);
-                        replica.instance().ifPresent(this::count);
-                        count(replica.container());
-                        replica.connection().ifPresent(this::count);
-                    }
-                }
-                case Group group -> group.children().forEach(this::count);
-                case Clone clone -> clone.children().forEach(this::count);
-            }
-        }
-
-        private void count(Primitive primitive) {
+    private ObservedCluster.Count countInstances() {
+        int instances = 0;
+        int disabled = 0;
+        int blocked = 0;
+        for (Primitive primitive : situation.primitives()) {
             var activity = situation.of(primitive);
-            if (primitive.isRemoved() && !activity.role().above(Role.STOPPED)) return;
+            if (primitive.isRemoved() && !activity.role().above(Role.STOPPED)) continue;
             instances++;
             if (ResourceObserver.isDisabled(primitive)) disabled++;
             if (activity.blocked()) blocked++;
         }
+        return new ObservedCluster.Count(instances, disabled, blocked);
     }
 
     /// Returns the messages shown before the status, about unfencing devices whose definition has changed.

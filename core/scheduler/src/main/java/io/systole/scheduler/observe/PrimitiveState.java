@@ -1,5 +1,6 @@
 package io.systole.scheduler.observe;
 
+import io.systole.cib.status.HistoryEntry;
 import io.systole.model.ExitCode;
 import io.systole.model.Interval;
 import io.systole.model.NodeName;
@@ -73,10 +74,11 @@ public record PrimitiveState(
     public record Failure(TaskName task, NodeName node, String words) {
         static Failure of(FailedOperation failed) {
             var entry = failed.entry();
-            return new Failure(
-                    entry.task(),
-                    failed.node().name(),
-                    entry.exitReason().orElseGet(() -> ExitCode.text(entry.exitCode())));
+            return new Failure(entry.task(), failed.node().name(), wordsOf(entry));
+        }
+
+        static String wordsOf(HistoryEntry entry) {
+            return entry.exitReason().orElseGet(() -> ExitCode.text(entry.exitCode()));
         }
     }
 

@@ -40,7 +40,7 @@ final class ResourceObserver {
         this.pending = pending;
         this.notInstalled =
                 situation.failedOperations().stream()
-                        .filter(ResourceObserver::saysNotInstalled)
+                        .filter(it -> FailedOperation.isMaskedProbe(it.entry()))
                         .toList();
     }
 
@@ -63,14 +63,13 @@ final class ResourceObserver {
 
     /// Shows a primitive on its current node, or else on the node of its pending operation or its shutdown lock.
     private ResourceStatus.Single single(Primitive primitive) {
-        String name = primitive.isUnique() ? primitive.id() : primitive.baseId();
         var activity = situation.of(primitive);
         var node =
                 situation
                         .currentNode(primitive)
                         .or(() -> activity.pending().map(ResourceActivity.Pending::node))
                         .or(() -> activity.lock().map(ResourceActivity.Lock::node));
-        return single(primitive, name, node);
+        return single(primitive, primitive.plainName(), node);
     }
 
     /// Shows a primitive under this name. If it is active on several nodes, they are listed in place of `where`.
@@ -201,15 +200,6 @@ final class ResourceObserver {
                 return Optional.of(ExitCode.text(failed.entry().exitCode()));
         }
         return Optional.empty();
-    }
-
-    private static boolean saysNotInstalled(FailedOperation failed) {
-        var entry = failed.entry();
-        if (!entry.isProbe()) return false;
-        // The execution status 7 means "Not installed", too.
-        return entry.exitCode() == ExitCode.NOT_INSTALLED
-                || entry.exitCode() == ExitCode.INVALID_PARAMETER
-                || entry.status() == 7;
     }
 
     /// Whether the operation belongs to the resource. A history may name an instance of a clone without its number.

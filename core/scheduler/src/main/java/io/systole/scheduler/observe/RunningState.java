@@ -1,13 +1,9 @@
 package io.systole.scheduler.observe;
 
-import io.systole.scheduler.inventory.Bundle;
-import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.Situation;
-import java.util.List;
 
 /// Says whether none, some or all of a resource's primitives are running, for the status display.
 enum RunningState {
@@ -24,12 +20,16 @@ enum RunningState {
     }
 
     static RunningState of(Situation situation, Resource resource) {
-        return switch (resource) {
-            case Primitive primitive -> ofPrimitive(situation, primitive);
-            case Group group -> ofAll(situation, group.children());
-            case Clone clone -> ofAll(situation, clone.children());
-            case Bundle bundle -> ofAll(situation, bundle.children());
-        };
+        if (resource instanceof Primitive primitive) return ofPrimitive(situation, primitive);
+        boolean any = false;
+        boolean all = true;
+        for (Resource child : resource.children()) {
+            var running = of(situation, child);
+            any |= running.isAny();
+            all &= running.isFull();
+        }
+        if (all) return FULL;
+        return any ? PART : NONE;
     }
 
     /// An offline node runs nothing, unless it is still to be fenced, or has left an unmanaged resource running.
@@ -40,17 +40,5 @@ enum RunningState {
             if (condition.unclean() || condition.online() || !activity.managed()) return FULL;
         }
         return NONE;
-    }
-
-    private static RunningState ofAll(Situation situation, List<Resource> children) {
-        boolean any = false;
-        boolean all = true;
-        for (Resource child : children) {
-            var running = of(situation, child);
-            any |= running.isAny();
-            all &= running.isFull();
-        }
-        if (all) return FULL;
-        return any ? PART : NONE;
     }
 }

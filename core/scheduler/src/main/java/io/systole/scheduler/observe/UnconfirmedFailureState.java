@@ -3,7 +3,6 @@ package io.systole.scheduler.observe;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
-import io.systole.scheduler.situation.FailedOperation;
 import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,14 +42,8 @@ public sealed interface UnconfirmedFailureState {
     static UnconfirmedFailureState of(UnconfirmedFailure unconfirmed) {
         String resource = unconfirmed.resource().baseId();
         if (unconfirmed.isOpen()) {
-            var failed =
-                    new FailedOperation(
-                            unconfirmed.resource(),
-                            unconfirmed.node(),
-                            unconfirmed.failures().getLast(),
-                            /* masked= */ false);
-            return new Open(
-                    resource, unconfirmed.node().name(), PrimitiveState.Failure.of(failed).words());
+            String words = PrimitiveState.Failure.wordsOf(unconfirmed.failures().getLast());
+            return new Open(resource, unconfirmed.node().name(), words);
         }
         var failCounts = new TreeMap<String, Integer>();
         unconfirmed
