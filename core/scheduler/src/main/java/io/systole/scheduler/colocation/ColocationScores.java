@@ -177,12 +177,9 @@ public final class ColocationScores {
             if (placements.isUnassigned(bundle)) return Score.ZERO;
             if (colocation.dependent() instanceof Clone || colocation.dependent() instanceof Bundle)
                 return towardsMatching(matchingInstances.container(dependent, bundle));
-            if (!score.isInfinity()) {
-                Score total = Score.ZERO;
-                for (Bundle.Replica replica : bundle.replicas())
-                    total = total.plus(towardsOne(replica.container()));
-                return total;
-            }
+            if (!score.isInfinity())
+                return towardsEach(
+                        bundle.replicas().stream().map(Bundle.Replica::container).toList());
             var hosts = new LinkedHashSet<Node>();
             for (Bundle.Replica replica : bundle.replicas())
                 if (canServe(replica)) placements.node(replica.container()).ifPresent(hosts::add);

@@ -57,16 +57,18 @@ public final class DependentPreferences {
     }
 
     /// As {@link #addDependent}, but ignores chains of colocations that lead back through the target. It serves to choose
-    /// the instances to promote: the target is then the clone, and the dependent is colocated with its promoted role.
+    /// the instances to promote: the target is then the clone, and the dependent is colocated with its promoted role. Its
+    /// preferences never exclude a node.
     public NodeScores addDependentAvoidingTarget(
-            Resource target,
-            Colocation colocation,
-            NodeScores scores,
-            Negative negative,
-            IfNoNodeLeft ifNoNodeLeft) {
-        var walk = walk(target, Direction.TO_DEPENDENTS, negative);
+            Resource target, Colocation colocation, NodeScores scores) {
+        var walk = walk(target, Direction.TO_DEPENDENTS, Negative.AVOID);
         walk.exclude(target);
-        return walk.add(colocation.dependent(), colocation, scores, /* factor= */ 1, ifNoNodeLeft);
+        return walk.add(
+                colocation.dependent(),
+                colocation,
+                scores,
+                /* factor= */ 1,
+                IfNoNodeLeft.ROLL_BACK);
     }
 
     /// Returns the resource's scores plus the preferences of all its primaries. The result serves only to sort resources.

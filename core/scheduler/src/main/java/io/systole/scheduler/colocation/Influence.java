@@ -7,13 +7,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Placements;
 
 /// Decides whether the node preferences of a colocation's dependent may affect the placement of its primary.
-public final class Influence {
-    private final Placements placements;
-
-    public Influence(Placements placements) {
-        this.placements = placements;
-    }
-
+public record Influence(Placements placements) {
     public boolean affectsPrimary(Colocation colocation) {
         return affectsPrimary(colocation, colocation.primary());
     }

@@ -14,15 +14,7 @@ import java.util.function.Function;
 
 /// Pairs the instances of two colocated clones or bundles: for an instance of the dependent, finds the primary's instance on the
 /// same node.
-final class MatchingInstances {
-    private final Placements placements;
-    private final SamePlace places;
-
-    MatchingInstances(Placements placements, SamePlace places) {
-        this.placements = placements;
-        this.places = places;
-    }
-
+record MatchingInstances(Placements placements, SamePlace places) {
     /// Returns the primary's instance on the dependent's node, in any role.
     Optional<Resource> of(Resource dependent, Clone primary) {
         return search(

@@ -18,20 +18,8 @@ import java.util.Optional;
 /// colocated. For example, if web must run with db and prefers node1, db prefers node1, too.
 ///
 /// A *place* is a set of nodes with the same value of the colocation's node attribute; by default, a single node.
-final class NodePreferences {
-    private final Placements placements;
-    private final SamePlace places;
-    private final Influence influence;
-    private final Constraints constraints;
-
-    NodePreferences(
-            Placements placements, SamePlace places, Influence influence, Constraints constraints) {
-        this.placements = placements;
-        this.places = places;
-        this.influence = influence;
-        this.constraints = constraints;
-    }
-
+record NodePreferences(
+        Placements placements, SamePlace places, Influence influence, Constraints constraints) {
     /// A score for one node, never 0.
     record Preference(Node node, Score score) {}
 

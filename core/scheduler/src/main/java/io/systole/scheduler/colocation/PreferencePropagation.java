@@ -9,7 +9,6 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.Placements;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
@@ -97,7 +96,7 @@ public final class PreferencePropagation {
             IfNoNodeLeft ifNoNodeLeft) {
         // Pacemaker calculates in single precision, so a double could round to other scores.
         float weight = factor * colocation.score().points() / INFINITY;
-        List<Resource> visited = withFirstMembers(source);
+        List<Resource> visited = withFirstMember(source);
         if (visited.isEmpty()) return scores;
         for (Resource resource : visited) if (path.get(resource.index())) return scores;
         // With a weight of 0 the rest of this path adds nothing.
@@ -160,16 +159,8 @@ public final class PreferencePropagation {
 
     /// Returns the resource, followed for a group by its first member. The last element supplies the preferences, because
     /// the first member represents its group. Empty for a group without members.
-    private static List<Resource> withFirstMembers(Resource resource) {
-        if (!(resource instanceof Group)) return List.of(resource);
-        var found = new ArrayList<Resource>();
-        Resource at = resource;
-        found.add(at);
-        while (at instanceof Group group) {
-            if (group.children().isEmpty()) return List.of();
-            at = group.first();
-            found.add(at);
-        }
-        return found;
+    private static List<Resource> withFirstMember(Resource resource) {
+        if (!(resource instanceof Group group)) return List.of(resource);
+        return group.children().isEmpty() ? List.of() : List.of(group, group.first());
     }
 }

@@ -3,7 +3,6 @@ package io.systole.scheduler.colocation;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Placements;
 import java.util.Optional;
@@ -57,7 +56,6 @@ public final class SamePlace {
 
     /// Returns the node of the VM or container that runs the guest node; empty until that resource is placed.
     Optional<Node> hostOf(Node guest) {
-        Optional<Primitive> launcher = guest.launcher();
-        return launcher.isEmpty() ? Optional.empty() : placements.node(launcher.get());
+        return guest.launcher().flatMap(placements::node);
     }
 }

@@ -105,9 +105,6 @@ final class DrainStops {
     }
 
     private static boolean startsStopsOrMigrates(HistoryEntry entry) {
-        return switch (entry.task()) {
-            case Task.START, Task.STOP, Task.MIGRATE_FROM, Task.MIGRATE_TO -> true;
-            default -> false;
-        };
+        return entry.is(Task.START) || entry.is(Task.STOP) || entry.task().isMigration();
     }
 }

@@ -13,13 +13,7 @@ import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 
 /// Applies location constraints to the resources they name and to their parts, the newest constraint first.
-final class LocationScores {
-    private final ScoreTableBuilder builder;
-
-    private LocationScores(ScoreTableBuilder builder) {
-        this.builder = builder;
-    }
-
+record LocationScores(ScoreTableBuilder builder) {
     static void apply(ScoreTableBuilder builder) {
         var locations = new LocationScores(builder);
         for (Location location : builder.constraints().locations())

@@ -6,7 +6,6 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
-import java.util.Optional;
 
 /// Restricts resources to the kind of node on which they can run. Connections, fence devices and resources that contain guest
 /// nodes stay on cluster nodes, and resources inside a guest node stay on it.
@@ -30,15 +29,11 @@ final class NodeKindLimits {
             // A resource whose meta-attribute `container` names a remote or guest node runs only
             // there.
             Constraints.confiningConnection(primitive)
-                    .flatMap(NodeKindLimits::nodeOf)
+                    .flatMap(Primitive::remoteNode)
                     .ifPresent(only -> keepOn(only, builder.of(primitive)));
         }
         if (primitive.isConnection() || primitive.isFenceDevice())
             banRemoteNodes(builder.of(primitive));
-    }
-
-    private static Optional<Node> nodeOf(Primitive connection) {
-        return connection.remoteNode();
     }
 
     /// Bans the resource from all remote and guest nodes. One without a connection can't be reached, and so needs no ban.

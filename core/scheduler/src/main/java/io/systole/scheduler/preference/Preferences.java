@@ -19,9 +19,7 @@ public final class Preferences {
 
     public static ScoreTables gather(
             Inventory inventory, Situation situation, Constraints constraints, Holds holds) {
-        var builder =
-                new ScoreTableBuilder(
-                        inventory, situation, constraints, InitialScores.of(inventory));
+        var builder = new ScoreTableBuilder(inventory, situation, constraints);
         // These changes follow from the histories, such as the ban after a hard error.
         for (ScoreChange change : situation.scoreChanges()) apply(change, builder);
         for (TicketEffect effect : constraints.ticketEffects()) apply(effect, builder);

@@ -12,47 +12,19 @@ import java.util.BitSet;
 import java.util.List;
 
 /// Holds the score tables of all resources while [Preferences] and its steps fill them.
-final class ScoreTableBuilder {
-    private final Inventory inventory;
-    private final Situation situation;
-    private final Constraints constraints;
-    private final List<NodeScores> tables;
-
-    /// By resource index: the resource may be probed, and may run, only on nodes that a location names. That always holds
-    /// for the instances inside a bundle.
-    private final BitSet exclusive = new BitSet();
-
-    ScoreTableBuilder(
-            Inventory inventory,
-            Situation situation,
-            Constraints constraints,
-            List<NodeScores> tables) {
-        this.inventory = inventory;
-        this.situation = situation;
-        this.constraints = constraints;
-        this.tables = tables;
+///
+/// @param exclusive by resource index: the resource may be probed, and may run, only on nodes that a location names. That always
+///     holds for the instances inside a bundle
+record ScoreTableBuilder(
+        Inventory inventory,
+        Situation situation,
+        Constraints constraints,
+        List<NodeScores> tables,
+        BitSet exclusive) {
+    ScoreTableBuilder(Inventory inventory, Situation situation, Constraints constraints) {
+        this(inventory, situation, constraints, InitialScores.of(inventory), new BitSet());
         for (Resource resource : inventory.all())
             if (InitialScores.isInsideBundleNode(resource)) markExclusive(resource);
-    }
-
-    Inventory inventory() {
-        return inventory;
-    }
-
-    Situation situation() {
-        return situation;
-    }
-
-    Constraints constraints() {
-        return constraints;
-    }
-
-    List<NodeScores> tables() {
-        return tables;
-    }
-
-    BitSet exclusive() {
-        return exclusive;
     }
 
     NodeScores of(Resource resource) {

@@ -14,17 +14,9 @@ import java.util.Optional;
 
 /// Reads promotion scores from node attributes. The resource agent sets them to say how suitable an instance is for the
 /// promoted role on a node.
-public final class PromotionScores {
+public record PromotionScores(Situation situation, Placements placements) {
     /// The attribute of a resource is `master-ID`, after the former name of the promoted role.
     private static final String PREFIX = "master-";
-
-    private final Situation situation;
-    private final Placements placements;
-
-    public PromotionScores(Situation situation, Placements placements) {
-        this.situation = situation;
-        this.placements = placements;
-    }
 
     /// Adds the positive promotion scores to the instances' node scores before placement, so that instances prefer nodes
     /// with a high promotion score. An instance's priority is raised to its best score, so that it is placed earlier.

@@ -5,8 +5,6 @@ import io.systole.model.Score;
 import io.systole.scheduler.colocation.ColocationScores;
 import io.systole.scheduler.colocation.DependentPreferences;
 import io.systole.scheduler.colocation.Influence;
-import io.systole.scheduler.colocation.PreferencePropagation.IfNoNodeLeft;
-import io.systole.scheduler.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.ColocationPartners;
 import io.systole.scheduler.constraint.Constraints;
@@ -215,12 +213,7 @@ public final class RoleChoice {
             builder.changeScores(
                     clone,
                     helpers.preferences()
-                            .addDependentAvoidingTarget(
-                                    clone,
-                                    colocation,
-                                    builder.scores(clone),
-                                    Negative.AVOID,
-                                    IfNoNodeLeft.ROLL_BACK));
+                            .addDependentAvoidingTarget(clone, colocation, builder.scores(clone)));
         }
         if (constraints.missingPromotionTicket(clone).isPresent())
             clone.forEachDownwards(this::banForMissingTicket);
