@@ -1,8 +1,11 @@
 package io.systole.scheduler.graph;
 
+import io.systole.model.Behavior;
+import io.systole.model.LenientParser;
 import io.systole.scheduler.inventory.ClusterOptions;
 import io.systole.scheduler.situation.Situation;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /// Builds the header attributes of a transition graph, such as `batch-limit` and `cluster-delay`, from the cluster options.
@@ -24,11 +27,23 @@ final class GraphHeader {
         header.put("batch-limit", options.raw("batch-limit").orElse("0"));
         // This is a placeholder. `ControllerGraph` sets the number for a live cluster.
         header.put("transition_id", "1");
-        ParallelMigrations.perNode(situation)
-                .ifPresent(limit -> header.put("migration-limit", limit));
+        migrationLimit(situation).ifPresent(limit -> header.put("migration-limit", limit));
         situation
                 .recheckBy()
                 .ifPresent(when -> header.put("recheck-by", Long.toString(when.getEpochSecond())));
         return header;
+    }
+
+    /// Determines the `migration-limit` of a transition: how many live migrations a node may take part in at once.
+    ///
+    /// Without the option there is no limit under `pacemaker`. Under `continuity` the default is two, because otherwise all resources
+    /// of a dependency chain would migrate at once and overload the network. Zero or less means no limit.
+    private static Optional<String> migrationLimit(Situation situation) {
+        var set = situation.options().raw("migration-limit");
+        var limit =
+                situation.follows(Behavior.MIGRATE_IN_PARALLEL)
+                        ? Optional.of(set.orElse("2"))
+                        : set;
+        return limit.filter(text -> LenientParser.integer(text).orElse(-1) > 0);
     }
 }

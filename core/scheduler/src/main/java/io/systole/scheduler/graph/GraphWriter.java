@@ -14,7 +14,6 @@ import io.systole.transition.TransitionRun;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.TreeMap;
 
 /// Converts an [ActionPlan] to a [TransitionGraph]: one step for each chosen action, in the order in which they were chosen,
 /// with the steps that it waits for.
@@ -82,15 +81,10 @@ public final class GraphWriter {
     private List<Step> missingInputs() {
         var missing = (BitSet) awaited.clone();
         missing.andNot(written);
-        if (missing.isEmpty()) return List.of();
-        var missingSteps = new TreeMap<Integer, Step>();
-        for (PlannedAction action : plan.chosen()) {
-            for (PlannedInput input : plan.inputs(action)) {
-                PlannedAction first = input.action();
-                if (input.isTaken() && missing.get(first.id()))
-                    missingSteps.put(first.id(), steps.write(first, /* followsArrival= */ false));
-            }
-        }
-        return List.copyOf(missingSteps.values());
+        // The ids of the actions begin at 1.
+        return missing.stream()
+                .mapToObj(
+                        id -> steps.write(plan.actions().get(id - 1), /* followsArrival= */ false))
+                .toList();
     }
 }

@@ -10,15 +10,7 @@ import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
 /// Finds the cluster node through which a step reaches a remote or guest node, and the host of a guest.
-final class RemoteRoutes {
-    private final Situation situation;
-    private final Assignment assignment;
-
-    RemoteRoutes(Situation situation, Assignment assignment) {
-        this.situation = situation;
-        this.assignment = assignment;
-    }
-
+record RemoteRoutes(Situation situation, Assignment assignment) {
     /// Returns the cluster node that has the connection to the remote node when the step runs. If the connection moves,
     /// steps that take resources down or migrate them use its old node, and all others its new node.
     Optional<Node> router(PlannedAction action) {

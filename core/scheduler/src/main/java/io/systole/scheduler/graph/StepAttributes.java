@@ -18,20 +18,10 @@ import java.util.TreeMap;
 
 /// Collects the attributes of a step in the transition graph: the resource's parameters and the `CRM_meta_*` attributes, sorted
 /// by name.
-final class StepAttributes {
+record StepAttributes(Situation situation, Assignment assignment, RemoteRoutes routes) {
     /// The feature set of the Pacemaker release whose graphs are mirrored. [ControllerGraph] replaces it by the
     /// controller's own.
     private static final String FEATURE_SET = "3.20.5";
-
-    private final Situation situation;
-    private final Assignment assignment;
-    private final RemoteRoutes routes;
-
-    StepAttributes(Situation situation, Assignment assignment) {
-        this.situation = situation;
-        this.assignment = assignment;
-        this.routes = new RemoteRoutes(situation, assignment);
-    }
 
     /// Returns the attributes of the action's step. Their names and precedence mirror Pacemaker's graphs.
     ///

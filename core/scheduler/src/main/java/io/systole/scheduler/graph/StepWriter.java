@@ -29,8 +29,8 @@ final class StepWriter {
     StepWriter(Situation situation, Assignment assignment) {
         this.situation = situation;
         this.assignment = assignment;
-        this.attributes = new StepAttributes(situation, assignment);
         this.routes = new RemoteRoutes(situation, assignment);
+        this.attributes = new StepAttributes(situation, assignment, routes);
     }
 
     /// @param followsArrival whether one of the action's inputs completes a migration of the same resource
@@ -44,13 +44,9 @@ final class StepWriter {
                 kind,
                 action.task(),
                 executorKey(action),
-                /* internalKey= */ historyId(action).isPresent()
-                        ? Optional.of(action.key())
-                        : Optional.empty(),
+                /* internalKey= */ historyId(action).map(_ -> action.key()),
                 node.map(target -> new Step.Target(target.name().value(), target.id())),
-                node.isPresent()
-                        ? routes.router(action).map(router -> router.name().value())
-                        : Optional.empty(),
+                node.flatMap(_ -> routes.router(action)).map(router -> router.name().value()),
                 shutdownLock(action),
                 kind == Kind.PSEUDO ? Optional.empty() : action.primitive().map(this::resourceName),
                 attributes.of(action, showsNode),

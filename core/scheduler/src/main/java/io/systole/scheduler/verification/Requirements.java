@@ -144,15 +144,14 @@ final class Requirements {
     private void readGroup(Group group) {
         var members = members(group, /* promoted= */ false);
         for (int i = 1; i < members.size(); i++) {
-            var before = List.of(members.get(i - 1));
-            startsAfter.computeIfAbsent(members.get(i), _ -> new LinkedHashSet<>()).addAll(before);
+            String before = members.get(i - 1);
+            startsAfter.computeIfAbsent(members.get(i), _ -> new LinkedHashSet<>()).add(before);
             add(
                     members.get(i),
-                    new Requirement(
+                    Requirement.of(
                             group.baseId(),
                             Kind.TO_RUN,
                             before,
-                            /* minimum= */ 1,
                             /* promoted= */ false,
                             /* whenPromoted= */ false));
         }
