@@ -6,7 +6,6 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlannedAction;
-import io.systole.scheduler.plan.PlannedInput;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.Set;
 ///
 /// @param neverBegun the actions of the plan that can never begin
 record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIndex constraints) {
-
     boolean affects(Primitive resource) {
         return firstStuckAction(resource).isPresent();
     }
@@ -70,9 +68,7 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
             if (!seen.add(action)) return chain;
             // Follow an order of the graph (a taken input) to an action that will not happen.
             at =
-                    plan.inputs(action).stream()
-                            .filter(PlannedInput::isTaken)
-                            .map(PlannedInput::action)
+                    plan.awaitedBy(action)
                             .filter(it -> neverBegun.contains(it) || !plan.chosen().contains(it))
                             .findFirst();
         }

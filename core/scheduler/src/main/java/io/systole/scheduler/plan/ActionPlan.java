@@ -49,10 +49,12 @@ public final class ActionPlan {
             Set<Resource> reloading,
             Set<Primitive> withheld) {
         this.actions = drafts.stream().map(PlannedAction::new).toList();
-        this.chosen = chosen.stream().map(draft -> actions.get(draft.id() - 1)).toList();
+        this.chosen = chosen.stream().map(this::frozen).toList();
         this.byResource = byResource(actions, moves.size());
-        this.inputs = drafts.stream().map(draft -> inputs(draft, actions)).toList();
-        this.culprits = culprits(drafts, actions);
+        this.inputs = drafts.stream().map(this::frozenInputs).toList();
+        this.culprits = new HashMap<>();
+        for (Action draft : drafts)
+            draft.culprit().ifPresent(it -> culprits.put(frozen(draft), frozen(it)));
         this.moves = List.copyOf(moves);
         this.reloading = Collections.unmodifiableSet(new LinkedHashSet<>(reloading));
         this.withheld = Collections.unmodifiableSet(new LinkedHashSet<>(withheld));
@@ -81,21 +83,14 @@ public final class ActionPlan {
         return Collections.unmodifiableList(found);
     }
 
-    private static List<PlannedInput> inputs(Action draft, List<PlannedAction> actions) {
-        return draft.before().stream()
-                .map(order -> new PlannedInput(actions.get(order.other().id() - 1), order))
-                .toList();
+    private PlannedAction frozen(Action draft) {
+        return actions.get(draft.id() - 1);
     }
 
-    private static Map<PlannedAction, PlannedAction> culprits(
-            List<Action> drafts, List<PlannedAction> actions) {
-        var culprits = new HashMap<PlannedAction, PlannedAction>();
-        for (Action draft : drafts)
-            draft.culprit()
-                    .ifPresent(culprit ->
-                            culprits.put(
-                                    actions.get(draft.id() - 1), actions.get(culprit.id() - 1)));
-        return culprits;
+    private List<PlannedInput> frozenInputs(Action draft) {
+        return draft.before().stream()
+                .map(it -> new PlannedInput(frozen(it.other()), it.flags(), it.isTaken()))
+                .toList();
     }
 
     /// Returns all actions, oldest first.
@@ -116,6 +111,11 @@ public final class ActionPlan {
     /// Returns the orders in which this action is the later one, sorted by the id of the earlier action.
     public List<PlannedInput> inputs(PlannedAction action) {
         return inputs.get(action.id() - 1);
+    }
+
+    /// Returns the actions that this one really waits for, sorted by id.
+    public Stream<PlannedAction> awaitedBy(PlannedAction action) {
+        return inputs(action).stream().filter(PlannedInput::isTaken).map(PlannedInput::action);
     }
 
     /// Returns the action of another resource that this action's reason refers to, if any.

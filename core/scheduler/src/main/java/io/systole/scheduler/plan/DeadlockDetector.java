@@ -23,7 +23,7 @@ public final class DeadlockDetector {
     /// The actions that wait for each action.
     private final Map<PlannedAction, List<PlannedAction>> followers = new HashMap<>();
 
-    /// Counts the inputs of each action of the transition. An input is *taken* if the action really waits for it.
+    /// Counts the inputs of each action of the transition, and simulates it. An input is *taken* if the action really waits for it.
     ///
     /// @param impossible actions that count as stuck whatever their inputs
     private DeadlockDetector(ActionPlan plan, Set<PlannedAction> impossible) {
@@ -42,6 +42,7 @@ public final class DeadlockDetector {
             }
             waiting.put(action, inputs);
         }
+        simulateCompletion();
     }
 
     /// Whether the action is a `migrate_from` whose `migrate_to` can't run. Their order does not pass that on.
@@ -56,14 +57,7 @@ public final class DeadlockDetector {
     }
 
     public static List<Deadlock> of(ActionPlan plan) {
-        return afterSimulation(plan, /* impossible= */ Set.of()).deadlocks();
-    }
-
-    private static DeadlockDetector afterSimulation(
-            ActionPlan plan, Set<PlannedAction> impossible) {
-        var detector = new DeadlockDetector(plan, impossible);
-        detector.simulateCompletion(plan.chosen());
-        return detector;
+        return new DeadlockDetector(plan, /* impossible= */ Set.of()).deadlocks();
     }
 
     /// Returns the actions that can never begin. If part of a live migration can't happen, all actions of that migration are
@@ -73,7 +67,7 @@ public final class DeadlockDetector {
         // are found.
         Set<PlannedAction> stuckActions = Set.of();
         while (true) {
-            var detector = afterSimulation(plan, stuckActions);
+            var detector = new DeadlockDetector(plan, stuckActions);
             var more = new LinkedHashSet<PlannedAction>();
             for (PlannedAction action : plan.chosen())
                 if (detector.isStuck(action)) {
@@ -97,9 +91,9 @@ public final class DeadlockDetector {
     }
 
     /// Simulates the completion of all actions that can happen, so that only the stuck ones keep waiting.
-    private void simulateCompletion(List<PlannedAction> actions) {
+    private void simulateCompletion() {
         Deque<PlannedAction> ready = new ArrayDeque<>();
-        for (PlannedAction action : actions) if (!isStuck(action)) ready.add(action);
+        for (PlannedAction action : plan.chosen()) if (!isStuck(action)) ready.add(action);
         while (!ready.isEmpty()) {
             PlannedAction done = ready.poll();
             for (PlannedAction next : followers.getOrDefault(done, List.of()))
@@ -118,16 +112,12 @@ public final class DeadlockDetector {
         Set<PlannedAction> visited = new LinkedHashSet<>();
         for (PlannedAction action : plan.chosen()) {
             if (!isStuck(action) || visited.contains(action)) continue;
-            var leaving = new LinkedHashSet<>(findCycle(action, visited));
-            if (!leaving.isEmpty()) found.add(new Deadlock.Loop(List.copyOf(leaving)));
+            var leaving = findCycle(action, visited);
+            if (!leaving.isEmpty()) found.add(new Deadlock.Loop(leaving));
         }
         if (!found.isEmpty()) return found;
-        var blocked = new LinkedHashSet<Primitive>();
-        for (PlannedAction action : plan.chosen())
-            if (isStuck(action) && leavesNode(action)) action.primitive().ifPresent(blocked::add);
-        return blocked.isEmpty()
-                ? List.of()
-                : List.of(new Deadlock.Impossible(List.copyOf(blocked)));
+        var blocked = leavingResources(plan.chosen(this::isStuck));
+        return blocked.isEmpty() ? List.of() : List.of(new Deadlock.Impossible(blocked));
     }
 
     /// Follows the chain of stuck actions that `start` waits for, until it ends or forms a cycle.
@@ -143,28 +133,20 @@ public final class DeadlockDetector {
             if (cycleStart >= 0) return leavingResources(path.subList(cycleStart, path.size()));
             if (!visited.add(here)) return List.of();
             path.add(here);
-            at =
-                    plan.inputs(here).stream()
-                            .filter(PlannedInput::isTaken)
-                            .map(PlannedInput::action)
-                            .filter(this::isStuck)
-                            .findFirst();
+            at = plan.awaitedBy(here).filter(this::isStuck).findFirst();
         }
         return List.of();
     }
 
-    private static List<Primitive> leavingResources(List<PlannedAction> loop) {
+    private static List<Primitive> leavingResources(List<PlannedAction> actions) {
         var leaving = new LinkedHashSet<Primitive>();
-        for (PlannedAction action : loop)
+        for (PlannedAction action : actions)
             if (leavesNode(action)) action.primitive().ifPresent(leaving::add);
         return List.copyOf(leaving);
     }
 
     /// Whether the action takes its resource off a node.
     private static boolean leavesNode(PlannedAction action) {
-        return switch (action.task()) {
-            case Task.MIGRATE_TO, Task.MIGRATE_FROM, Task.STOP -> true;
-            default -> false;
-        };
+        return action.is(Task.STOP) || action.task().isMigration();
     }
 }

@@ -35,14 +35,11 @@ public final class PlanPaths {
 
     /// Returns the actions of the transition that the filter accepts.
     public List<PlannedAction> chosen(Predicate<PlannedAction> filter) {
-        return plan.chosen().stream().filter(filter).toList();
+        return plan.chosen(filter);
     }
 
     private List<PlannedAction> inputsOf(PlannedAction action) {
-        return plan.inputs(action).stream()
-                .filter(PlannedInput::isTaken)
-                .map(PlannedInput::action)
-                .toList();
+        return plan.awaitedBy(action).toList();
     }
 
     private static Set<PlannedAction> reachable(

@@ -5,10 +5,6 @@ package io.systole.scheduler.plan;
 /// @param action the earlier action
 /// @param isTaken whether the later action waits for it
 public record PlannedInput(PlannedAction action, OrderFlags flags, boolean isTaken) {
-    PlannedInput(PlannedAction action, Relation draft) {
-        this(action, draft.flags(), draft.isTaken());
-    }
-
     /// An order without flags has no effect.
     public boolean isDisabled() {
         return flags.isEmpty();
