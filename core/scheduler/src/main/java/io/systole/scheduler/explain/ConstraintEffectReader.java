@@ -26,8 +26,12 @@ record ConstraintEffectReader(DecidedPlan decided) {
     /// One side of a colocation, as a cache key: thousands of colocations may name the same clone.
     private record Side(Resource resource, Role role, String attribute, Time time) {}
 
+    ConstraintEffects read() {
+        return new ConstraintEffects(colocations(), locations(), forcedPromotions());
+    }
+
     /// Returns each configured colocation, with whether it is met before and after the plan.
-    List<ConstraintEffects.Colocated> colocations() {
+    private List<ConstraintEffects.Colocated> colocations() {
         var placesBySide = new HashMap<Side, Set<String>>();
         return decided.inventory.all().stream()
                 .flatMap(it -> decided.index.all().thisWith(it).stream())
@@ -101,7 +105,7 @@ record ConstraintEffectReader(DecidedPlan decided) {
 
     /// Returns the effects of locations with a negative score, and of those that a program controls, such as a fence
     /// handler. An administrator's mere preference is left out.
-    List<ConstraintEffects.Located> locations() {
+    private List<ConstraintEffects.Located> locations() {
         var found = new ArrayList<ConstraintEffects.Located>();
         var origins = new LocationOrigins(decided);
         for (Location location : decided.index.all().locations()) {
@@ -123,7 +127,7 @@ record ConstraintEffectReader(DecidedPlan decided) {
     }
 
     /// Returns the instances that end up promoted without a positive promotion score from their agent.
-    List<String> forcedPromotions() {
+    private List<String> forcedPromotions() {
         var found = new ArrayList<String>();
         for (Primitive instance : decided.inventory.primitives())
             if (role(instance, Time.AFTER) == Role.PROMOTED)

@@ -47,10 +47,4 @@ public record ConstraintEffects(
             Score score,
             Source source,
             boolean isUsed) {}
-
-    static ConstraintEffects of(DecidedPlan decided) {
-        var reader = new ConstraintEffectReader(decided);
-        return new ConstraintEffects(
-                reader.colocations(), reader.locations(), reader.forcedPromotions());
-    }
 }

@@ -2,7 +2,6 @@ package io.systole.scheduler.explain;
 
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.situation.Situation;
@@ -29,10 +28,6 @@ final class DisplayOrder {
     private static boolean isProbed(Clone clone, Situation situation, Assignment assignment) {
         if (clone.parent().filter(Bundle.class::isInstance).isPresent()) return false;
         if (!situation.options().startupProbes()) return false;
-        for (Node node : situation.nodes()) {
-            var condition = assignment.of(node);
-            if (condition.online() && !condition.unclean()) return true;
-        }
-        return false;
+        return situation.nodes().stream().anyMatch(node -> assignment.of(node).isClean());
     }
 }

@@ -120,7 +120,6 @@ public final class Explanation {
 
     /// Returns how the node of each primitive of the resource was chosen. Empty if there is no such resource.
     public List<NodeChoice> choices(String resource) {
-
         var explainer = new NodeChoiceExplainer(decided());
         return primitives(resource).map(explainer::choice).toList();
     }
@@ -137,9 +136,7 @@ public final class Explanation {
     /// Returns why a resource does not run on a node; empty if there is no such resource or node. The id of a clone, or of the
     /// cloned resource without an instance number, means any instance.
     public Optional<WhyNot> whyNot(String resource, NodeName node) {
-        return situation
-                .inventory()
-                .node(node.value())
+        return find(node)
                 .flatMap(where -> new NodeChoiceExplainer(decided()).whyNot(resource, where));
     }
 
@@ -153,12 +150,9 @@ public final class Explanation {
 
     /// Returns the plan in the form in which causes are searched. It is built on first use.
     private DecidedPlan decided() {
-        DecidedPlan known = decided;
-        if (known == null) {
-            known = new DecidedPlan(analysis, rounds, neverBegun.get(), Outcome.Status.HAPPENS);
-            decided = known;
-        }
-        return known;
+        if (decided == null)
+            decided = new DecidedPlan(analysis, rounds, neverBegun.get(), Outcome.Status.HAPPENS);
+        return decided;
     }
 
     /// Combines the causes of the outcome with facts that an operator should know although they may not change the plan:
@@ -274,15 +268,13 @@ public final class Explanation {
     }
 
     public ConstraintEffects constraintEffects() {
-        return ConstraintEffects.of(decided());
+        return new ConstraintEffectReader(decided()).read();
     }
 
     /// Returns the host of a node before the plan. For a guest node that is the host of its VM or container; any other node is
     /// its own host.
     public NodeName host(NodeName node) {
-        return situation
-                .inventory()
-                .node(node.value())
+        return find(node)
                 .flatMap(Node::launcher)
                 .flatMap(situation::currentNode)
                 .map(Node::name)
@@ -384,27 +376,19 @@ public final class Explanation {
 
     /// Whether the node has left the cluster unexpectedly, whether or not it will be fenced.
     public boolean isLost(NodeName node) {
-        return situation
-                .inventory()
-                .node(node.value())
-                .flatMap(it -> OwnCauses.lostState(situation, it))
-                .isPresent();
+        return find(node).flatMap(it -> OwnCauses.lostState(situation, it)).isPresent();
     }
 
     /// Whether the node is to be emptied although nothing has failed.
     public boolean isDrained(NodeName node) {
-        return situation
-                .inventory()
-                .node(node.value())
-                .filter(it -> situation.of(it).isDrained())
-                .isPresent();
+        return find(node).filter(it -> situation.of(it).isDrained()).isPresent();
     }
 
     public boolean isToBeFenced(NodeName node) {
-        return situation
-                .inventory()
-                .node(node.value())
-                .filter(it -> situation.of(it).unclean())
-                .isPresent();
+        return find(node).filter(it -> situation.of(it).unclean()).isPresent();
+    }
+
+    private Optional<Node> find(NodeName node) {
+        return situation.inventory().node(node.value());
     }
 }

@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Explains from the scores what keeps a resource off a node: bans, colocations and preferences.
 ///
@@ -73,8 +74,10 @@ final class NodeObstacles {
         if (search.isNested() && primitive.targetRole() == Role.STOPPED) return found;
         // Why the node can't run any resource, such as a standby.
         found.addAll(search.unfit(node));
-        reportedDefect(primitive, node).ifPresent(found::add);
-        lackOfMemory(primitive, node).ifPresent(found::add);
+        Stream.of(reportedDefect(primitive, node), lackOfMemory(primitive, node))
+                .flatMap(Optional::stream)
+                .map(it -> new Reason.HostUnfit(primitive.plainName(), node.name(), it).asLeaf())
+                .forEach(found::add);
         // A fixed placement overrides the scores, so they would explain nothing. `kept` explains
         // the fixed placement.
         if (assignment.holds().of(primitive).isPresent())
@@ -106,34 +109,25 @@ final class NodeObstacles {
     /// Returns the defect that the host has reported for the resource, such as a missing disk, if the defect has kept the
     /// resource away: migrations to the host are excluded, or the resource got another node. It is also returned if the
     /// node's score is negative, because after a failed start the defect is the likely cause.
-    private Optional<Cause> reportedDefect(Primitive primitive, Node node) {
+    private Optional<String> reportedDefect(Primitive primitive, Node node) {
         var unfit = decided.situation.of(primitive).unfit();
         boolean isObstacle =
                 unfit.include(node)
                         && (unfit.areExcluded()
                                 || assignment.node(primitive).isPresent()
                                 || assignment.scores(primitive).of(node).isNegative());
-        Optional<String> defect =
-                isObstacle
-                        ? Optional.of(unfit.describe(node, "there"))
-                        : unfit.abandoned()
-                                .filter(it -> it.host() == node)
-                                .map(it -> it.cause().describe("there"));
-        return defect.map(
-                it -> new Reason.HostUnfit(primitive.plainName(), node.name(), it).asLeaf());
+        return isObstacle
+                ? Optional.of(unfit.describe(node, "there"))
+                : unfit.abandoned()
+                        .filter(it -> it.host() == node)
+                        .map(it -> it.cause().describe("there"));
     }
 
     /// Measured memory is no cause for a resource that gets no node, because it keeps nothing down.
-    private Optional<Cause> lackOfMemory(Primitive primitive, Node node) {
+    private Optional<String> lackOfMemory(Primitive primitive, Node node) {
         if (assignment.node(primitive).isEmpty() || !assignment.of(node).isUsable())
             return Optional.empty();
-        return decided.analysis
-                .memory()
-                .shortfall(primitive, node)
-                .map(it ->
-                        new Reason.HostUnfit(
-                                        primitive.plainName(), node.name(), it.describe("there"))
-                                .asLeaf());
+        return decided.analysis.memory().shortfall(primitive, node).map(it -> it.describe("there"));
     }
 
     /// Returns what keeps all instances of a clone or bundle off the node. For a group, explains the first member that is not
@@ -263,12 +257,8 @@ final class NodeObstacles {
         if (!(decided.inventory.resource(id).orElse(null) instanceof Primitive failed))
             return List.of();
         var why = new ArrayList<>(own.failures(failed, node));
-        boolean startFailed =
-                why.stream()
-                        .anyMatch(it ->
-                                it.reason() instanceof Reason.Failure failure
-                                        && failure.operation().equals(Task.START));
-        if (startFailed && decided.inventory.options().startFailureIsFatal())
+        if (OwnCauses.hasFailure(why, Task.START)
+                && decided.inventory.options().startFailureIsFatal())
             why.add(OwnCauses.option("start-failure-is-fatal", "true"));
         int count = decided.situation.failCount(failed, node);
         int most = failed.options().migrationThreshold();

@@ -123,11 +123,15 @@ final class OwnCauses {
 
     private boolean wasRunningWhenLost(Primitive primitive, Node node) {
         return lostState(situation, node)
-                .flatMap(it -> it.resource(primitive.id()))
-                .flatMap(it ->
-                        it.entries().stream().max(Comparator.comparingLong(HistoryEntry::callId)))
+                .flatMap(it -> lastEntry(primitive, it))
                 .filter(last -> last.exitCode() == ExitCode.OK && !last.is(Task.STOP))
                 .isPresent();
+    }
+
+    private static Optional<HistoryEntry> lastEntry(Primitive primitive, NodeState node) {
+        return node.resource(primitive.id()).stream()
+                .flatMap(it -> it.entries().stream())
+                .max(Comparator.comparingLong(HistoryEntry::callId));
     }
 
     /// Returns the node's status entry if it has left the cluster unexpectedly, and has not been fenced since.
@@ -156,14 +160,16 @@ final class OwnCauses {
         var found = new ArrayList<>(problems(primitive));
         if (found.isEmpty())
             primitive.topIncludingBundle().forEachPrimitive(other -> found.addAll(problems(other)));
-        boolean stopFailed =
-                found.stream()
-                        .anyMatch(it ->
-                                it.reason() instanceof Reason.Failure failure
-                                        && failure.operation().equals(Task.STOP));
-        if (stopFailed && !inventory.options().fencingEnabled())
+        if (hasFailure(found, Task.STOP) && !inventory.options().fencingEnabled())
             found.add(option("stonith-enabled", "false"));
         return found;
+    }
+
+    static boolean hasFailure(List<Cause> causes, Task task) {
+        return causes.stream()
+                .map(Cause::reason)
+                .anyMatch(it ->
+                        it instanceof Reason.Failure failure && failure.operation().equals(task));
     }
 
     /// Explains why the resource, or its group or clone, is unmanaged.
@@ -269,11 +275,7 @@ final class OwnCauses {
         return nodes.size() == 2
                 && nodes.stream()
                         .flatMap(node -> inventory.cib().status().node(node.value()).stream())
-                        .flatMap(node -> node.resource(primitive.id()).stream())
-                        .flatMap(history ->
-                                history.entries().stream()
-                                        .max(Comparator.comparingLong(HistoryEntry::callId))
-                                        .stream())
+                        .flatMap(node -> lastEntry(primitive, node).stream())
                         .filter(it -> it.is(Task.MIGRATE_TO) || !it.succeeded())
                         .flatMap(it -> it.route().stream())
                         .anyMatch(it -> nodes.contains(it.source()) && nodes.contains(it.target()));

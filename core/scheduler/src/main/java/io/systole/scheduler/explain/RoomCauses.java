@@ -63,7 +63,8 @@ record RoomCauses(DecidedPlan decided) {
             if (line instanceof UtilizationLine.Remaining(var where, var free)
                     && where == node
                     && resource instanceof Primitive primitive)
-                Utilization.read(primitive.utilization())
+                primitive
+                        .need()
                         .byName()
                         .forEach((what, need) ->
                                 found.add(new Reason.Shortage(what, need, free.of(what))));

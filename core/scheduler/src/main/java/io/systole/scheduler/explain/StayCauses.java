@@ -4,7 +4,6 @@ import io.systole.model.Score;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.placement.Assignment;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,17 +11,7 @@ import java.util.List;
 ///
 /// A [ScorePart] is one contribution to a node's score, such as a constraint or stickiness. Constraints are named only for
 /// a *unique* resource, one that is not an interchangeable instance of an anonymous clone.
-final class StayCauses {
-    private final CauseSearch search;
-    private final DecidedPlan decided;
-    private final Assignment assignment;
-
-    StayCauses(CauseSearch search, DecidedPlan decided) {
-        this.search = search;
-        this.decided = decided;
-        this.assignment = decided.assignment;
-    }
-
+record StayCauses(CauseSearch search, DecidedPlan decided) {
     /// Returns the preferences for other nodes that have no effect, and the constraints against this node that are
     /// outweighed. If there are none, returns the plain reason that the resource stays.
     List<Cause> of(Primitive primitive, Node node) {
@@ -34,7 +23,7 @@ final class StayCauses {
                             search.against(
                                     leader(primitive),
                                     decided.inventory.node(it.node().value()).orElseThrow())));
-        var scores = assignment.scores(leader(primitive));
+        var scores = decided.assignment.scores(leader(primitive));
         var parts = ScorePart.of(scores, node);
         var against =
                 parts.stream().filter(it -> it.isConstraint() && it.points().isNegative()).toList();
@@ -51,7 +40,8 @@ final class StayCauses {
         List<ScorePart> favouring =
                 primitive.isUnique() ? ScorePart.positiveConstraints(scores, node) : List.of();
         var otherUsableNodes =
-                scores.nodes().stream().filter(it -> it != node && assignment.of(it).isUsable());
+                scores.nodes().stream()
+                        .filter(it -> it != node && decided.assignment.of(it).isUsable());
         // The scores of a resource with a parent or a colocation may exclude nodes only because its
         // partners are not there. So they don't prove that no other node could run it.
         boolean followsOthers =
@@ -67,7 +57,7 @@ final class StayCauses {
 
     /// Returns a reason for each node that constraints favour over this one.
     List<Reason.InVain> preferredElsewhere(Primitive primitive, Node node) {
-        var scores = assignment.scores(leader(primitive));
+        var scores = decided.assignment.scores(leader(primitive));
         Score here = ScorePart.sum(ScorePart.positiveConstraints(scores, node));
         var found = new ArrayList<Reason.InVain>();
         for (Node other : scores.nodes()) {
@@ -83,7 +73,7 @@ final class StayCauses {
     private Primitive leader(Primitive primitive) {
         Primitive first = primitive.top().primitives().getFirst();
         return primitive.top() instanceof Group
-                        && assignment.node(first).equals(assignment.node(primitive))
+                        && decided.assignment.node(first).equals(decided.assignment.node(primitive))
                 ? first
                 : primitive;
     }
