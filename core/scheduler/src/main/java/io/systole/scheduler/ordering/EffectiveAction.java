@@ -23,7 +23,6 @@ import java.util.Optional;
 /// start of an instance on node2 doesn't restart dependants on node1. A clone's action is runnable if the action of any instance
 /// is runnable.
 record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
-
     /// Computes these properties. As a side effect, marks the action of a group, clone or bundle as required or unrunnable, if
     /// that follows for certain from its children.
     static final class Calculator {
@@ -117,8 +116,7 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
             boolean runnable = false;
             if (!followsFromInstances(task)) return stored(action);
             for (Resource instance : instances) {
-                // The actions of a cloned group are milestones, which have no node.
-                var known = find(instance, task, ofPrimitives ? node : Optional.empty());
+                var known = find(instance, task, node);
                 if (known.isEmpty()) continue;
                 var effective = compute(known.get(), node);
                 if (effective.required) {
@@ -141,8 +139,9 @@ record EffectiveAction(boolean required, boolean runnable, boolean migratable) {
             };
         }
 
-        private Optional<Action> find(Resource resource, TaskName task, Optional<Node> node) {
-            return node.isPresent()
+        /// Returns the resource's newest action for the task. The actions of a collective are milestones, which have no node.
+        Optional<Action> find(Resource resource, TaskName task, Optional<Node> node) {
+            return node.isPresent() && resource instanceof Primitive
                     ? draft.newest(resource, task, node.get())
                     : draft.newest(resource, task);
         }

@@ -18,32 +18,18 @@ import java.util.function.BiConsumer;
 
 /// Applies an order between two clones or bundles with `interleave=true`: an instance of the one depends only on its partner, the
 /// instance of the other on the same node.
-final class InterleavedOrders {
-    private final PlanDraft draft;
-    private final Situation situation;
-    private final Assignment assignment;
-
-    InterleavedOrders(PlanDraft draft, Situation situation, Assignment assignment) {
-        this.draft = draft;
-        this.situation = situation;
-        this.assignment = assignment;
-    }
-
+record InterleavedOrders(PlanDraft draft, Situation situation, Assignment assignment) {
     /// Whether the order between these actions is interleaved. The `interleave` of the dependant decides. That is the
     /// resource of `then` when resources come up, but that of `first` when they go down, because a dependant stops first.
     static boolean applies(Action first, Action then) {
-        Resource firstResource = first.resource().orElse(null);
-        Resource thenResource = then.resource().orElse(null);
-        if (firstResource == null
-                || thenResource == null
-                || firstResource == thenResource
-                || !isCloneOrBundle(firstResource)
-                || !isCloneOrBundle(thenResource)) return false;
+        if (!isOfCloneOrBundle(first) || !isOfCloneOrBundle(then) || first.isOfSameResourceAs(then))
+            return false;
         boolean goesDown = then.key().endsWith("_stop_0") || then.key().endsWith("_demote_0");
-        return (goesDown ? firstResource : thenResource).metaIsTrue("interleave");
+        return (goesDown ? first : then).resource().orElseThrow().metaIsTrue("interleave");
     }
 
-    private static boolean isCloneOrBundle(Resource resource) {
+    static boolean isOfCloneOrBundle(Action action) {
+        var resource = action.resource().orElse(null);
         return resource instanceof Clone || resource instanceof Bundle;
     }
 

@@ -28,13 +28,7 @@ import java.util.List;
 /// - Between the starts, `first` is `db`. If both migrate, `db` arrives before `web` leaves (but see [#waitsForArrival]).
 /// If only `web` migrates, it leaves after `db` has started.
 /// - Between the stops, `first` is `web`. If `web` has to stop and `db` migrates, `db` leaves after `web` has stopped.
-final class MigrationOrderTranslator {
-    private final Situation situation;
-
-    MigrationOrderTranslator(Situation situation) {
-        this.situation = situation;
-    }
-
+record MigrationOrderTranslator(Situation situation) {
     /// Returns the orders, each followed by those derived from it.
     List<ActionOrder> expand(List<ActionOrder> orders) {
         var expanded = new ArrayList<ActionOrder>(orders.size() + orders.size() / 4);
@@ -68,41 +62,27 @@ final class MigrationOrderTranslator {
         boolean firstMigrates = canMigrate(first);
         TaskName firstTask = order.first().task();
         TaskName thenTask = order.then().task();
+        var plain = OrderFlags.of(OrderFlag.PLAIN);
         // If `first` migrates as well, its start and stop are only pseudo-actions, and
         // `FIRST_NOT_MIGRATING` switches the order off.
-        var unlessMigrating =
-                firstMigrates
-                        ? OrderFlags.of(OrderFlag.PLAIN, OrderFlag.FIRST_NOT_MIGRATING)
-                        : OrderFlags.of(OrderFlag.PLAIN);
+        var unlessMigrating = firstMigrates ? plain.with(OrderFlag.FIRST_NOT_MIGRATING) : plain;
         if (firstTask.equals(START) && thenTask.equals(START)) {
             // `first` is the dependency, and the dependant migrates.
             if (firstMigrates && waitsForArrival(order, then))
-                expanded.add(plain(first, MIGRATE_FROM, then, MIGRATE_TO));
-            expanded.add(
-                    new ActionOrder(
-                            ActionOrder.side(first, START),
-                            ActionOrder.side(then, MIGRATE_TO),
-                            unlessMigrating));
+                expanded.add(order(first, MIGRATE_FROM, then, MIGRATE_TO, plain));
+            expanded.add(order(first, START, then, MIGRATE_TO, unlessMigrating));
         } else if (firstTask.equals(STOP) && thenTask.equals(STOP)) {
             // `first` is the dependant, and its dependency migrates.
             var flags = unlessMigrating.with(sameNodeRestriction());
-            expanded.add(
-                    new ActionOrder(
-                            ActionOrder.side(first, STOP),
-                            ActionOrder.side(then, MIGRATE_TO),
-                            flags));
+            expanded.add(order(first, STOP, then, MIGRATE_TO, flags));
             if (isHalfDone(then)) {
-                expanded.add(
-                        new ActionOrder(
-                                ActionOrder.side(first, STOP),
-                                ActionOrder.side(then, MIGRATE_FROM),
-                                flags));
+                expanded.add(order(first, STOP, then, MIGRATE_FROM, flags));
             }
         } else if (firstTask.equals(PROMOTE) && thenTask.equals(START)) {
-            expanded.add(plain(first, PROMOTE, then, MIGRATE_TO));
+            expanded.add(order(first, PROMOTE, then, MIGRATE_TO, plain));
         } else if (firstTask.equals(DEMOTE) && thenTask.equals(STOP)) {
-            expanded.add(plain(first, DEMOTE, then, MIGRATE_TO));
-            if (isHalfDone(then)) expanded.add(plain(first, DEMOTE, then, MIGRATE_FROM));
+            expanded.add(order(first, DEMOTE, then, MIGRATE_TO, plain));
+            if (isHalfDone(then)) expanded.add(order(first, DEMOTE, then, MIGRATE_FROM, plain));
         }
     }
 
@@ -133,12 +113,14 @@ final class MigrationOrderTranslator {
         return resource instanceof Primitive primitive && primitive.isConnection();
     }
 
-    private static ActionOrder plain(
-            Resource first, TaskName firstTask, Resource then, TaskName thenTask) {
+    private static ActionOrder order(
+            Resource first,
+            TaskName firstTask,
+            Resource then,
+            TaskName thenTask,
+            OrderFlags flags) {
         return new ActionOrder(
-                ActionOrder.side(first, firstTask),
-                ActionOrder.side(then, thenTask),
-                OrderFlags.of(OrderFlag.PLAIN));
+                ActionOrder.side(first, firstTask), ActionOrder.side(then, thenTask), flags);
     }
 
     private boolean canMigrate(Resource resource) {

@@ -15,15 +15,7 @@ import io.systole.scheduler.situation.Situation;
 /// `first` is the earlier action, and `then` the later one. The rules mirror Pacemaker's, except that holds protect
 /// resources. The flags without a rule here only decide whether an action waits for another one, or are applied by the
 /// callers.
-final class OrderFlagEffects {
-    private final Situation situation;
-    private final Assignment assignment;
-
-    OrderFlagEffects(Situation situation, Assignment assignment) {
-        this.situation = situation;
-        this.assignment = assignment;
-    }
-
+record OrderFlagEffects(Situation situation, Assignment assignment) {
     /// @param seen whether `first` counts as required and runnable for this pair. For a collective, that follows from the
     ///     actions of its children
     void apply(OrderFlag flag, Action first, Action then, EffectiveAction seen) {

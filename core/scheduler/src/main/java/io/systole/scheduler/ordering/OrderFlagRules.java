@@ -1,7 +1,6 @@
 package io.systole.scheduler.ordering;
 
 import io.systole.model.Task;
-import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;
@@ -17,7 +16,6 @@ import io.systole.scheduler.plan.Relation;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// Applies the [OrderFlag]s of one relation to its two actions, in a fixed sequence, and passes their effects down to group
 /// members and clone instances. [RequirementPropagation] calls it for each relation.
@@ -64,13 +62,12 @@ final class OrderFlagRules {
                     OrderFlag.REMOTE_PROBE_GATE,
                     OrderFlag.SHOWS_THEN);
 
-    private final PlanDraft draft;
     private final Situation situation;
     private final Assignment assignment;
     private final EffectiveAction.Calculator calculator;
 
     /// Applies all relations of an action again, after something has changed.
-    private final Consumer<Action> update;
+    private final RequirementPropagation propagation;
 
     private final InterleavedOrders interleaving;
     private final OrderFlagEffects rules;
@@ -79,13 +76,11 @@ final class OrderFlagRules {
             PlanDraft draft,
             Situation situation,
             Assignment assignment,
-            EffectiveAction.Calculator calculator,
-            Consumer<Action> update) {
-        this.draft = draft;
+            RequirementPropagation propagation) {
         this.situation = situation;
         this.assignment = assignment;
-        this.calculator = calculator;
-        this.update = update;
+        this.calculator = new EffectiveAction.Calculator(draft, assignment);
+        this.propagation = propagation;
         this.interleaving = new InterleavedOrders(draft, situation, assignment);
         this.rules = new OrderFlagEffects(situation, assignment);
     }
@@ -174,7 +169,8 @@ final class OrderFlagRules {
         /// Applies a flag to `then` and to its children. `PULLS_FIRST` reaches the children only if `first` is an action of
         /// a clone or bundle itself, not of an instance.
         private void applyDownwards(OrderFlag flag) {
-            boolean onlyItself = flag == OrderFlag.PULLS_FIRST && !isOfCloneOrBundle(first);
+            boolean onlyItself =
+                    flag == OrderFlag.PULLS_FIRST && !InterleavedOrders.isOfCloneOrBundle(first);
             recordChange(
                     onlyItself
                             ? applyToPair(flag, first, then, seenFirst)
@@ -259,7 +255,7 @@ final class OrderFlagRules {
                 case Group group -> {
                     var change = applyToPair(flag, from, to, seen);
                     for (Resource member : group.children()) {
-                        var own = findAction(member, to.task(), where);
+                        var own = calculator.find(member, to.task(), where);
                         if (own.isPresent())
                             change = change.or(applyToResource(flag, from, own.get(), where, seen));
                     }
@@ -291,7 +287,8 @@ final class OrderFlagRules {
             change.run();
             boolean toChanged = toBefore.differsFrom(to);
             boolean fromChanged = fromBefore.differsFrom(from);
-            if (toChanged && to.resource().flatMap(Resource::parent).isPresent()) update.accept(to);
+            if (toChanged && to.resource().flatMap(Resource::parent).isPresent())
+                propagation.update(to);
             return new Change(fromChanged, toChanged);
         }
 
@@ -303,14 +300,8 @@ final class OrderFlagRules {
                 Optional<Node> where,
                 EffectiveAction seen) {
             var change = applyToResource(flag, from, own, where, seen);
-            if (change.then()) updateAfter(own);
+            if (change.then()) propagation.updateAfter(own);
             return change;
-        }
-
-        /// Updates the actions that are ordered directly after this one, the newest relation first.
-        private void updateAfter(Action action) {
-            for (int i = action.after().size() - 1; i >= 0; i--)
-                update.accept(action.after().get(i).other());
         }
 
         /// Applies a flag to the action of a clone or bundle, and to those of its instances that can run.
@@ -324,7 +315,7 @@ final class OrderFlagRules {
             if (InterleavedOrders.applies(from, to)) return applyInterleaved(flag, from, to);
             var change = applyToPair(flag, from, to, seen);
             for (Resource instance : instances) {
-                var own = findAction(instance, to.task(), where);
+                var own = calculator.find(instance, to.task(), where);
                 if (own.isPresent() && calculator.of(own.get()).runnable()) {
                     change = change.or(applyToInstance(flag, from, own.get(), where, seen));
                 }
@@ -349,23 +340,11 @@ final class OrderFlagRules {
                                                 later.node(),
                                                 calculator.seenFrom(later.node(), earlier));
                                 if (change.first()) {
-                                    updateAfter(earlier);
-                                    update.accept(earlier);
+                                    propagation.updateAfter(earlier);
+                                    propagation.update(earlier);
                                 }
                             });
             return new Change(related, related);
         }
-
-        private Optional<Action> findAction(
-                Resource resource, TaskName task, Optional<Node> where) {
-            return where.isPresent() && resource instanceof Primitive
-                    ? draft.newest(resource, task, where.get())
-                    : draft.newest(resource, task);
-        }
-    }
-
-    private static boolean isOfCloneOrBundle(Action action) {
-        var resource = action.resource().orElse(null);
-        return resource instanceof Clone || resource instanceof Bundle;
     }
 }

@@ -27,20 +27,8 @@ import java.util.Set;
 /// The rules are Pacemaker's, except for [#afterProbesOfItsNode]. A probe is a non-recurring `MONITOR`. Of the flags,
 /// `PLAIN` only sets a sequence, `GATE` also blocks the later action if the earlier one can't run, and `PULLS_THEN` makes
 /// the later action required if the earlier one is.
-final class ProbeOrders {
-    private final PlanDraft draft;
-    private final Situation situation;
-    private final Assignment assignment;
-    private final OrderRelations relations;
-
-    ProbeOrders(
-            PlanDraft draft, Situation situation, Assignment assignment, OrderRelations relations) {
-        this.draft = draft;
-        this.situation = situation;
-        this.assignment = assignment;
-        this.relations = relations;
-    }
-
+record ProbeOrders(
+        PlanDraft draft, Situation situation, Assignment assignment, OrderRelations relations) {
     void add(List<ActionOrder> orders) {
         for (Resource resource : assignment.topLevel())
             resource.forEachPrimitive(this::extendProbeOrders);

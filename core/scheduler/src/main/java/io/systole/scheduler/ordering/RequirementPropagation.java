@@ -48,13 +48,7 @@ final class RequirementPropagation {
             ColocationBlocking blocking) {
         this.draft = draft;
         this.assignment = assignment;
-        this.rules =
-                new OrderFlagRules(
-                        draft,
-                        situation,
-                        assignment,
-                        new EffectiveAction.Calculator(draft, assignment),
-                        this::update);
+        this.rules = new OrderFlagRules(draft, situation, assignment, this);
         this.blocking = blocking;
     }
 
