@@ -46,18 +46,17 @@ public final class ConstraintOrders {
         Action gate = draft.clusterAction(ordering.gate(), Optional.empty());
         gate.setPseudo(true);
         gate.setMinimumRunnable(ordering.minimum());
-        var gateEnd = ActionOrder.side(gate);
         // Each first action counts towards the minimum, and makes the gate appear in the graph.
         for (Event first : firsts)
-            draft.order(end(first), gateEnd, OrderFlag.GATE_COUNT, OrderFlag.SHOWS_THEN);
+            draft.order(end(first), gate, OrderFlag.GATE_COUNT, OrderFlag.SHOWS_THEN);
         // The gate stands in for the first actions, so their task decides the flags.
         TaskName firstTask =
                 ordering.firsts().isEmpty() ? Task.START : ordering.firsts().getFirst().task();
         OrderFlags flags = flags(ordering.force(), firstTask).with(OrderFlag.GATE);
-        for (Event then : thens) draft.order(gateEnd, end(then), flags);
+        for (Event then : thens) draft.order(gate, end(then), flags);
     }
 
-    private static ActionOrder.End end(Event event) {
+    static ActionOrder.End end(Event event) {
         return ActionOrder.side(event.resource(), event.task());
     }
 

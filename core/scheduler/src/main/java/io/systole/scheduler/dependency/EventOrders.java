@@ -5,7 +5,6 @@ import io.systole.scheduler.constraint.Ordering;
 import io.systole.scheduler.constraint.Ordering.Event;
 import io.systole.scheduler.constraint.Ordering.Force;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.plan.ActionOrder;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.plan.PlanDraft;
@@ -20,10 +19,7 @@ record EventOrders(PlanDraft draft, Situation situation) {
     }
 
     void add(Event first, Event then, OrderFlags flags) {
-        draft.order(
-                ActionOrder.side(first.resource(), first.task()),
-                ActionOrder.side(then.resource(), then.task()),
-                flags);
+        draft.order(ConstraintOrders.end(first), ConstraintOrders.end(then), flags);
     }
 
     /// Makes `then` wait for the completion of `first`. An order after a cloned group, or after a bundle with notifications,

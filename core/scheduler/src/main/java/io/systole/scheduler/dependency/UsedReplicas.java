@@ -36,16 +36,16 @@ record UsedReplicas(Situation situation, Assignment assignment) {
                 .filter(it -> !hasLocalReplica || isOn(it, target))
                 .filter(it -> staysUp(it, bundle.task()))
                 .findFirst()
-                .map(it -> eventsOf(it, bundle.task()))
+                .map(it -> eventsOf(it, bundle))
                 .orElse(List.of());
     }
 
     /// Translates a task of the whole bundle into the events of one replica's parts.
-    private static List<Event> eventsOf(Bundle.Replica replica, TaskName task) {
-        boolean comesUp = task.equals(Task.START) || task.equals(Task.PROMOTE);
+    private static List<Event> eventsOf(Bundle.Replica replica, Event bundle) {
+        TaskName task = bundle.task();
         var operations = new ArrayList<Event>();
         for (Primitive part : parts(replica))
-            operations.add(new Event(part, comesUp ? Task.START : Task.STOP));
+            operations.add(new Event(part, bundle.comesUp() ? Task.START : Task.STOP));
         if (needsPromotion(task))
             replica.instance().ifPresent(inside -> operations.add(new Event(inside, task)));
         return operations;

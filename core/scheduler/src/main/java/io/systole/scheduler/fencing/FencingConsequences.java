@@ -1,7 +1,5 @@
 package io.systole.scheduler.fencing;
 
-import static io.systole.scheduler.plan.ActionOrder.side;
-
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -19,7 +17,7 @@ import java.util.List;
 /// Applies the fencing of a node to the resources' actions: stops and demotions on that node become pseudo-actions, because
 /// the fencing *implies* them. Starts with `requires=fencing`, on any node, wait for the fencing.
 ///
-/// `draft.order(side(a), side(b), …)` puts `a` before `b`. The flag `PLAIN` does only that, and `GATE` also blocks `b` if
+/// `draft.order(a, b, …)` puts `a` before `b`. The flag `PLAIN` does only that, and `GATE` also blocks `b` if
 /// `a` can't run. `CLUSTER_MADE` keeps an order between a guest node and its VM, which would otherwise be dropped.
 final class FencingConsequences {
     private final PlanDraft draft;
@@ -52,13 +50,13 @@ final class FencingConsequences {
             // they need not wait for it either.
             if (action.task().isMigration() && assignment.of(node).isBeingEvacuated()) continue;
             if (action.prerequisite() == Prerequisite.FENCING) {
-                draft.order(side(fence), side(action), OrderFlag.PLAIN);
+                draft.order(fence, action, OrderFlag.PLAIN);
             } else if (action.prerequisite() == Prerequisite.QUORUM && action.is(Task.START)) {
                 // This start needs no fencing in general. But without a probe result from the
                 // node, the resource may still be running there.
                 boolean mayRunThere = assignment.isAllowed(resource, node);
                 if (mayRunThere && !hasKnownStateOn(resource, node))
-                    draft.order(side(fence), side(action), OrderFlag.PLAIN, OrderFlag.GATE);
+                    draft.order(fence, action, OrderFlag.PLAIN, OrderFlag.GATE);
             }
         }
     }
@@ -90,9 +88,9 @@ final class FencingConsequences {
     /// Orders the implied stop after the fencing, and also the stop of the whole group or clone. As in Pacemaker, a part of
     /// a bundle gets no order of its own.
     private void delayStop(Action stop, Primitive resource, Action fence) {
-        if (!resource.isBundled()) draft.order(side(fence), side(stop), OrderFlag.CLUSTER_MADE);
+        if (!resource.isBundled()) draft.order(fence, stop, OrderFlag.CLUSTER_MADE);
         draft.newest(resource.top(), Task.STOP)
-                .ifPresent(whole -> draft.order(side(fence), side(whole), OrderFlag.CLUSTER_MADE));
+                .ifPresent(whole -> draft.order(fence, whole, OrderFlag.CLUSTER_MADE));
     }
 
     /// Replaces the demotions on the node by the fencing. As in Pacemaker, a healthy instance on a clean, online node is
@@ -106,7 +104,7 @@ final class FencingConsequences {
             demote.setPseudo(true);
             demote.setRunnable(true);
             if (waitsForFencing(resource, node) && !resource.isBundled()) {
-                draft.order(side(fence), side(demote), OrderFlag.CLUSTER_MADE, OrderFlag.PLAIN);
+                draft.order(fence, demote, OrderFlag.CLUSTER_MADE, OrderFlag.PLAIN);
             }
         }
     }

@@ -1,7 +1,5 @@
 package io.systole.scheduler.fencing;
 
-import static io.systole.scheduler.plan.ActionOrder.side;
-
 import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.ClusterOptions;
@@ -25,7 +23,7 @@ import java.util.Optional;
 /// Decides which nodes are fenced or shut down, and plans these actions and their order.
 ///
 /// With `evacuate-before-fencing` a node that still answers is *evacuated* first: its VMs migrate away. A *guest node* is a VM that
-/// Pacemaker uses as a node. `draft.order(side(a), side(b), …)` puts `a` before `b`; each [OrderFlag] says what else that implies.
+/// Pacemaker uses as a node. `draft.order(a, b, …)` puts `a` before `b`; each [OrderFlag] says what else that implies.
 public final class FencingPlanner {
     private final PlanDraft draft;
     private final FencingRequests fencingRequests;
@@ -49,7 +47,7 @@ public final class FencingPlanner {
 
     private void plan() {
         // As in Pacemaker, no node is fenced if no resource is managed.
-        boolean anyManaged = anyManaged();
+        boolean anyManaged = situation.inventory().all().stream().anyMatch(assignment::isManaged);
         // The fencing or shutdown of the DC, if there is one.
         Optional<Action> dcDown = Optional.empty();
         var fencings = new ArrayList<Action>();
@@ -69,7 +67,7 @@ public final class FencingPlanner {
                 else {
                     // Without `concurrent-fencing`, the nodes are fenced one after the other.
                     if (!options.concurrentFencing() && !fencings.isEmpty()) {
-                        draft.order(side(fencings.getLast()), side(fence), OrderFlag.PLAIN);
+                        draft.order(fencings.getLast(), fence, OrderFlag.PLAIN);
                     }
                     fencings.add(fence);
                 }
@@ -108,21 +106,14 @@ public final class FencingPlanner {
                         it -> it.isMigratingTo(node) || it.state().possibleNodes().contains(node));
     }
 
-    private boolean anyManaged() {
-        for (Resource resource : situation.inventory().all())
-            if (assignment.isManaged(resource)) return true;
-        return false;
-    }
-
     /// Orders the fencing or shutdown of the DC last, because the DC carries out the transition.
     private void orderDcLast(Action down, List<Action> fencings, List<Action> shutdowns) {
         if (down.is(Task.SHUTDOWN))
-            for (Action shutdown : shutdowns)
-                draft.order(side(shutdown), side(down), OrderFlag.PLAIN);
+            for (Action shutdown : shutdowns) draft.order(shutdown, down, OrderFlag.PLAIN);
         if (fencings.isEmpty()) return;
         if (options.concurrentFencing())
-            for (Action fence : fencings) draft.order(side(fence), side(down), OrderFlag.PLAIN);
-        else draft.order(side(fencings.getLast()), side(down), OrderFlag.PLAIN);
+            for (Action fence : fencings) draft.order(fence, down, OrderFlag.PLAIN);
+        else draft.order(fencings.getLast(), down, OrderFlag.PLAIN);
     }
 
     private Action fenceNode(Node node) {
@@ -141,7 +132,7 @@ public final class FencingPlanner {
                             && draft.moveOf(action.primitive().get())
                                     instanceof MoveKind.Live(var from, var _, var _)
                             && from == node;
-            if (leaves) draft.order(side(action), side(fence), OrderFlag.PLAIN);
+            if (leaves) draft.order(action, fence, OrderFlag.PLAIN);
         }
     }
 
@@ -163,13 +154,13 @@ public final class FencingPlanner {
             boolean isImplied = stop.isPseudo() && stop.node().isPresent();
             Action first = isImplied ? fencingRequests.fencing(stop.node().get()) : stop;
             // The node counts as fenced only if the stop can run, and whenever the stop happens.
-            draft.order(side(first), side(reset), OrderFlag.GATE, OrderFlag.PULLS_THEN);
+            draft.order(first, reset, OrderFlag.GATE, OrderFlag.PULLS_THEN);
         }
         // Without a stop of the launcher, the fencing follows the stop of the node's connection.
         if (stops.isEmpty())
             node.connection()
                     .flatMap(connection -> draft.newest(connection, Task.STOP))
-                    .ifPresent(leave -> draft.order(side(leave), side(reset), OrderFlag.PLAIN));
+                    .ifPresent(leave -> draft.order(leave, reset, OrderFlag.PLAIN));
         consequences.plan(node, reset);
     }
 
@@ -196,7 +187,7 @@ public final class FencingPlanner {
             if (situation.of(resource).maintenance() || assignment.of(node).maintenance()) continue;
             if (!assignment.isManaged(resource) && !assignment.isBlocked(resource)) continue;
             stop.require();
-            draft.order(side(stop), side(shutdown), OrderFlag.PLAIN, OrderFlag.GATE);
+            draft.order(stop, shutdown, OrderFlag.PLAIN, OrderFlag.GATE);
         }
         return shutdown;
     }

@@ -30,28 +30,9 @@ public final class ArrivalMonitorPlanner {
 
     public static void plan(
             PlanDraft draft, Primitive resource, MoveKind move, Situation situation) {
-        Inventory inventory = situation.inventory();
-        if (inventory.policy().has(Behavior.CHECK_AFTER_MIGRATION))
-            ArrivalMonitor.of(resource)
-                    .filter(_ -> isHarmless(inventory, resource))
-                    .ifPresent(check -> planForMove(draft, resource, move, situation, check));
-    }
-
-    /// Whether the monitor is safe: its result doesn't replace the migration's history entry, as it would before
-    /// Pacemaker 2.1.5, and its failure doesn't reset the host.
-    private static boolean isHarmless(Inventory inventory, Primitive resource) {
-        return inventory.cib().pacemaker().recordsMigrationsSeparately()
-                && !inventory
-                        .operation(resource, Task.MONITOR)
-                        .failureResetsHost(inventory.options());
-    }
-
-    private static void planForMove(
-            PlanDraft draft,
-            Primitive resource,
-            MoveKind move,
-            Situation situation,
-            ArrivalMonitor check) {
+        if (!situation.follows(Behavior.CHECK_AFTER_MIGRATION)) return;
+        ArrivalMonitor check = ArrivalMonitor.of(resource).orElse(null);
+        if (check == null || !isHarmless(situation.inventory(), resource)) return;
         switch (move) {
             case MoveKind.Live live -> {
                 Action monitor = obtainMonitor(draft, resource, live.to(), check);
@@ -68,11 +49,20 @@ public final class ArrivalMonitorPlanner {
                 Node node = missedCheck(situation.of(resource)).orElse(null);
                 if (node == null || !situation.of(node).isClean()) return;
                 Action monitor = obtainMonitor(draft, resource, node, check);
-                draft.order(side(monitor), side(resource, Task.STOP), OrderFlag.PLAIN);
+                draft.order(monitor, side(resource, Task.STOP), OrderFlag.PLAIN);
             }
             // A resource that stops and starts elsewhere has no migration to check.
             case MoveKind.Cold _ -> {}
         }
+    }
+
+    /// Whether the monitor is safe: its result doesn't replace the migration's history entry, as it would before
+    /// Pacemaker 2.1.5, and its failure doesn't reset the host.
+    private static boolean isHarmless(Inventory inventory, Primitive resource) {
+        return inventory.cib().pacemaker().recordsMigrationsSeparately()
+                && !inventory
+                        .operation(resource, Task.MONITOR)
+                        .failureResetsHost(inventory.options());
     }
 
     /// Returns the node on which the resource has arrived in an earlier transition, if the monitor has not run there yet.

@@ -41,7 +41,7 @@ public final class ChangeMonitorPlanner {
         if (activity.active().size() > 1 || activity.isLocationUncertain() || isMigrating) return;
         Action check = check(draft, situation, resource, node, checkNumber);
         for (Task then : List.of(Task.MIGRATE_TO, Task.PROMOTE, Task.DEMOTE, Task.STOP))
-            draft.order(ActionOrder.side(check), ActionOrder.side(resource, then), OrderFlag.PLAIN);
+            draft.order(check, ActionOrder.side(resource, then), OrderFlag.PLAIN);
     }
 
     /// Starts the recurring monitor that settles an [InconclusiveChange]: the change monitor has not found the VM, but the agent

@@ -1,7 +1,5 @@
 package io.systole.scheduler.migration;
 
-import static io.systole.scheduler.plan.ActionOrder.side;
-
 import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
@@ -20,31 +18,14 @@ import io.systole.scheduler.situation.Situation;
 /// Every move has a stop and a start; this class only makes them part of the migration, by marking them as *migratable*.
 /// If the migration turns out to be impossible, they remain as an ordinary stop and start.
 ///
-/// `draft.order(side(a), side(b), …)` puts `a` before `b`. The flags mean:
+/// `draft.orderTasks(resource, a, b, …)` puts `a` before `b`. The flags mean:
 ///
 /// - `PLAIN`: only the sequence, if both actions happen.
 /// - `MIGRATION_CHAIN`: if `b` can't be part of a live migration, `a` can't run.
 /// - `FALLBACK_REAL`: if `a` can't run, `b` becomes a real operation.
-public final class LiveMigrationActions {
-    private final PlanDraft draft;
-    private final Primitive resource;
-    private final MoveKind.Live move;
-    private final Situation situation;
-
-    private LiveMigrationActions(
-            PlanDraft draft, Primitive resource, MoveKind.Live move, Situation situation) {
-        this.draft = draft;
-        this.resource = resource;
-        this.move = move;
-        this.situation = situation;
-    }
-
-    public static void plan(
-            PlanDraft draft, Primitive resource, MoveKind.Live move, Situation situation) {
-        new LiveMigrationActions(draft, resource, move, situation).plan();
-    }
-
-    private void plan() {
+public record LiveMigrationActions(
+        PlanDraft draft, Primitive resource, MoveKind.Live move, Situation situation) {
+    public void plan() {
         Action start = draft.obtain(resource, Task.START, move.to(), Necessity.OPTIONAL);
         Action stop = draft.obtain(resource, Task.STOP, move.from(), Necessity.OPTIONAL);
         start.setPseudo(true);
@@ -53,36 +34,27 @@ public final class LiveMigrationActions {
         // The migration begins with `migrate_to`, or with `migrate_from` if it is resumed from an
         // earlier transition. That action needs what a start would need, such as quorum, and waits
         // for the resource's probes (`MONITOR`).
-        if (move.resumed()) {
-            Action migrateFrom = obtainMigration(Task.MIGRATE_FROM);
-            migrateFrom.setPrerequisite(start.prerequisite());
-            draft.order(
-                    side(resource, Task.MONITOR),
-                    side(resource, Task.MIGRATE_FROM),
-                    OrderFlag.PLAIN);
-        } else {
-            Action migrateTo = obtainMigration(Task.MIGRATE_TO);
+        Action first = obtainMigration(move.resumed() ? Task.MIGRATE_FROM : Task.MIGRATE_TO);
+        first.setPrerequisite(start.prerequisite());
+        draft.orderTasks(resource, Task.MONITOR, first.task(), OrderFlag.PLAIN);
+        if (!move.resumed()) {
             obtainMigration(Task.MIGRATE_FROM);
-            migrateTo.setPrerequisite(start.prerequisite());
             // As in Pacemaker, the history must show a running migration if the transition is
             // aborted.
-            if (!resource.isConnection()) migrateTo.setMeta("record-pending", "true");
-            draft.order(
-                    side(resource, Task.MONITOR), side(resource, Task.MIGRATE_TO), OrderFlag.PLAIN);
-            draft.order(
-                    side(resource, Task.MIGRATE_TO),
-                    side(resource, Task.MIGRATE_FROM),
+            if (!resource.isConnection()) first.setMeta("record-pending", "true");
+            draft.orderTasks(
+                    resource,
+                    Task.MIGRATE_TO,
+                    Task.MIGRATE_FROM,
                     OrderFlag.PLAIN,
                     OrderFlag.MIGRATION_CHAIN);
         }
-        draft.order(
-                side(resource, Task.MIGRATE_FROM),
-                side(resource, Task.STOP),
-                OrderFlag.PLAIN,
-                OrderFlag.MIGRATION_CHAIN);
-        draft.order(
-                side(resource, Task.MIGRATE_FROM),
-                side(resource, Task.START),
+        draft.orderTasks(
+                resource, Task.MIGRATE_FROM, Task.STOP, OrderFlag.PLAIN, OrderFlag.MIGRATION_CHAIN);
+        draft.orderTasks(
+                resource,
+                Task.MIGRATE_FROM,
+                Task.START,
                 OrderFlag.PLAIN,
                 OrderFlag.MIGRATION_CHAIN,
                 OrderFlag.FALLBACK_REAL);

@@ -19,15 +19,7 @@ import java.util.Optional;
 ///
 /// As in Pacemaker, changed parameters alone do not prevent a live migration. They do if [Drift] finds that they may name
 /// another guest, and so does a change of the agent. The state of the target prevents it only if the target is unclean.
-public final class MigrationDecision {
-    private final Situation situation;
-    private final Assignment assignment;
-
-    public MigrationDecision(Situation situation, Assignment assignment) {
-        this.situation = situation;
-        this.assignment = assignment;
-    }
-
+public record MigrationDecision(Situation situation, Assignment assignment) {
     /// Returns how the resource gets to its assigned node: not at all, `Live`, or `Cold`, which is by a stop and a start. A
     /// *half done* migration, whose `migrate_to` has succeeded, is resumed if possible.
     public MoveKind of(Primitive resource, Drift drift) {

@@ -98,7 +98,7 @@ public final class MigrationHistoryCleanup {
         boolean canAllDelete =
                 nodes.stream()
                         .map(situation::of)
-                        .allMatch(node -> node.online() && node.isClean() && !node.pending());
+                        .allMatch(node -> node.isClean() && !node.pending());
         return isMisleading && canAllDelete ? List.copyOf(nodes) : List.of();
     }
 

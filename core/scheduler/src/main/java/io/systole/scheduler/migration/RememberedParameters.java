@@ -1,7 +1,6 @@
 package io.systole.scheduler.migration;
 
 import io.systole.cib.status.HistoryEntry;
-import io.systole.model.Score;
 import io.systole.model.Task;
 import io.systole.scheduler.drift.KeptChanges;
 import io.systole.scheduler.inventory.Node;
@@ -123,7 +122,7 @@ final class RememberedParameters {
                     ChangeMonitorPlanner.check(
                             draft, situation, resource, node, ChangeMonitor.REMINDER);
             // A deletion aborts the transition, and then only steps of the highest priority begin.
-            reminder.setPriority(Score.INFINITY.points());
+            reminder.setPriority(Action.DESPITE_ABORT);
             deletion.ifPresent(first -> draft.relate(first, reminder, OrderFlag.PLAIN));
             // Marks the monitor's orders as inputs of the graph.
             reminder.before().forEach(Relation::take);

@@ -8,7 +8,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
-import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,20 +40,15 @@ final class NotificationContent {
     private final Assignment assignment;
     private final Clone clone;
 
-    private NotificationContent(Situation situation, Assignment assignment, Clone clone) {
-        this.situation = situation;
-        this.assignment = assignment;
+    NotificationContent(Planning planning, Clone clone) {
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
         this.clone = clone;
-    }
-
-    static NotificationContent of(
-            PlanDraft draft, Situation situation, Assignment assignment, Clone clone) {
-        var content = new NotificationContent(situation, assignment, clone);
-        clone.forEachPrimitive(primitive -> {
-            content.noteRole(primitive);
-            for (Action action : draft.actionsOf(primitive)) content.noteAction(primitive, action);
-        });
-        return content;
+        for (Primitive primitive : clone.primitives()) {
+            noteRole(primitive);
+            for (Action action : planning.draft().actionsOf(primitive))
+                noteAction(primitive, action);
+        }
     }
 
     private void noteRole(Primitive primitive) {
@@ -121,11 +116,7 @@ final class NotificationContent {
         pairs.put("notify_" + name + "_resource", resources(list));
         pairs.put(
                 "notify_" + name + "_uname",
-                sorted(list).stream()
-                        .map(Entry::nodeName)
-                        .collect(
-                                Collectors.collectingAndThen(
-                                        Collectors.toList(), NotificationContent::joined)));
+                joined(sorted(list).stream().map(Entry::nodeName).toList()));
     }
 
     private String resources(String list) {

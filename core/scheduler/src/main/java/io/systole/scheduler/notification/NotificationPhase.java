@@ -35,14 +35,10 @@ enum NotificationPhase {
         return this == PRE || this == POST ? Task.NOTIFY : Task.NOTIFIED;
     }
 
-    /// Returns the task that the phase announces: the task itself before the operation, its completion afterwards.
-    TaskName operation(TaskName task) {
-        return isPost() ? task.completion() : task;
-    }
-
-    /// Returns the key of this phase's action for the task, such as `db_post_notify_running_0` for a start.
+    /// Returns the key of this phase's action for the task, such as `db_post_notify_running_0` for a start. It names the task
+    /// itself before the operation, and its completion afterwards.
     String key(Resource resource, TaskName task) {
-        return keyFor(resource, operation(task));
+        return keyFor(resource, isPost() ? task.completion() : task);
     }
 
     String keyFor(Resource resource, TaskName operation) {

@@ -23,10 +23,6 @@ import java.util.Map;
 /// notified. The orders between them are Pacemaker's. `PLAIN` only puts two actions in sequence; `PULLS_THEN` also makes
 /// the later one required if the earlier one is.
 public final class Notifications {
-    /// The priority of steps that the controller begins even in an aborted transition. With it, instances are still
-    /// notified of an operation that has already happened.
-    private static final int PRIORITY_DESPITE_ABORT = 1_000_000;
-
     private static final List<TaskName> TASKS = List.of(Task.START, Task.STOP);
     private static final List<TaskName> ROLE_TASKS =
             List.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE);
@@ -85,34 +81,25 @@ public final class Notifications {
     private static void orderAfter(
             PlanDraft draft, Action done, Action post, Action postConfirmed) {
         for (Action action : List.of(post, postConfirmed)) {
-            action.setPriority(PRIORITY_DESPITE_ABORT);
+            action.setPriority(Action.DESPITE_ABORT);
             action.setRunnable(done.isRunnable());
         }
         draft.relate(done, post, OrderFlag.PULLS_THEN);
         draft.relate(post, postConfirmed, OrderFlag.PULLS_THEN);
     }
 
-    private static Action milestone(
-            PlanDraft draft,
-            Resource resource,
-            NotificationPhase phase,
-            TaskName task,
-            Action announced) {
-        return milestone(draft, resource, phase, task, phase.operation(task), announced);
-    }
-
     /// Obtains the pseudo-action of a phase. It is required if the `announced` action is.
     ///
     /// @param task the task that the agents are told about
-    /// @param operation the task in the action's key: `task` itself, its completion, or the fencing that implies it
+    /// @param announced its task goes into the action's key: `task` itself, its completion, or the fencing that implies it
     private static Action milestone(
             PlanDraft draft,
             Resource resource,
             NotificationPhase phase,
             TaskName task,
-            TaskName operation,
             Action announced) {
-        Necessity need = announced.isRequired() ? Necessity.REQUIRED : Necessity.OPTIONAL;
+        TaskName operation = announced.task();
+        Necessity need = Necessity.requiredIf(announced.isRequired());
         Action action =
                 draft.milestone(resource, phase.keyFor(resource, operation), phase.task(), need);
         action.setMeta("notify_key_type", phase.word());
@@ -129,29 +116,17 @@ public final class Notifications {
         var draft = planning.draft();
         if (!instance.options().notifies()) return;
 
-        Action post =
-                milestone(draft, instance, NotificationPhase.POST, Task.STOP, Task.FENCE, fence);
+        Action post = milestone(draft, instance, NotificationPhase.POST, Task.STOP, fence);
         Action confirmed =
-                milestone(
-                        draft,
-                        instance,
-                        NotificationPhase.POST_CONFIRMED,
-                        Task.STOP,
-                        Task.FENCE,
-                        fence);
+                milestone(draft, instance, NotificationPhase.POST_CONFIRMED, Task.STOP, fence);
         orderAfter(draft, fence, post, confirmed);
-        var points =
-                new EnumMap<NotificationPhase, Action>(
-                        Map.of(
-                                NotificationPhase.POST,
-                                post,
-                                NotificationPhase.POST_CONFIRMED,
-                                confirmed));
+        var phases =
+                Map.of(NotificationPhase.POST, post, NotificationPhase.POST_CONFIRMED, confirmed);
         var pairs = new LinkedHashMap<String, String>();
         pairs.put("notify_stop_resource", instance.id());
         pairs.put("notify_stop_uname", node.name().value());
-        new InstanceNotificationPlanner(planning, instance.top())
-                .write(Task.STOP, new NotificationPhases(points), pairs, /* isPlanned= */ true);
+        new InstanceNotificationPlanner(planning, Task.STOP, phases, pairs)
+                .write(instance.top(), /* isPlanned= */ true);
     }
 
     /// Adds the notifications of the individual instances. This is called when the clone's actions are chosen for the
@@ -159,16 +134,16 @@ public final class Notifications {
     public static void planForInstances(Planning planning, Clone clone) {
         var draft = planning.draft();
         if (!clone.options().notifies()) return;
-        var writer = new InstanceNotificationPlanner(planning, clone);
         for (TaskName task : clone.isPromotable() ? ROLE_TASKS : TASKS) {
-            var content =
-                    NotificationContent.of(
-                            draft, planning.situation(), planning.assignment(), clone);
-            var phases = NotificationPhases.around(draft, clone, task);
+            var content = new NotificationContent(planning, clone);
+            var phases = new EnumMap<NotificationPhase, Action>(NotificationPhase.class);
+            for (NotificationPhase phase : NotificationPhase.values())
+                draft.named(clone, phase.key(clone, task)).ifPresent(it -> phases.put(phase, it));
             // The phases are required if any instance has this task in the transition.
             boolean isPlanned = content.isAbout(task);
-            if (isPlanned) phases.points().values().forEach(Action::require);
-            writer.write(task, phases, content.pairs(), isPlanned);
+            if (isPlanned) phases.values().forEach(Action::require);
+            new InstanceNotificationPlanner(planning, task, phases, content.pairs())
+                    .write(clone, isPlanned);
         }
     }
 }

@@ -16,15 +16,8 @@ import java.util.Optional;
 
 /// Supplies new actions of a [PlanDraft] with their configured timeouts, parameters and other options, and with their need for
 /// quorum or fencing.
-public final class ActionDetails implements PlanDraft.Details {
-    private final Inventory inventory;
-    private final Assignment assignment;
-
-    public ActionDetails(Inventory inventory, Assignment assignment) {
-        this.inventory = inventory;
-        this.assignment = assignment;
-    }
-
+public record ActionDetails(Inventory inventory, Assignment assignment)
+        implements PlanDraft.Details {
     @Override
     public Map<String, String> metaOf(
             Resource resource, TaskName task, Interval interval, String key) {

@@ -23,13 +23,7 @@ import io.systole.scheduler.plan.OrderFlag;
 ///
 /// `lifecycle.order(a, x, b, y, …)` puts task `x` of `a` before task `y` of `b`, and `lifecycle.of(a)` adds the orders
 /// within `a`, such as its stop before its start.
-final class BundleOrders {
-    private final LifecycleOrders lifecycle;
-
-    BundleOrders(LifecycleOrders lifecycle) {
-        this.lifecycle = lifecycle;
-    }
-
+record BundleOrders(LifecycleOrders lifecycle) {
     void add(Bundle bundle) {
         for (Bundle.Replica replica : bundle.replicas()) orderReplica(bundle, replica);
         bundle.inner().ifPresent(inner -> orderInner(bundle, inner));

@@ -1,6 +1,7 @@
 package io.systole.scheduler.operation;
 
 import io.systole.model.Task;
+import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.notification.Notifications;
@@ -37,15 +38,12 @@ final class CloneOperations {
             active |= planning.situation().of(instance).isActive();
         }
         PlanDraft draft = planning.draft();
-        draft.milestone(collective, Task.START, requiredIf(planned.starting));
-        Action running = draft.milestone(collective, Task.RUNNING, requiredIf(planned.starting));
+        Action running = milestonePair(draft, collective, Task.START, planned.starting);
         // If no instance runs or starts, what is ordered after the clone must not start.
         running.setRunnable(active || planned.starting);
-        running.setPriority(OperationPlanner.INFINITY);
-        Action stop = draft.milestone(collective, Task.STOP, requiredIf(planned.stopping));
-        if (!planned.restarting) stop.setMigratable(true);
-        draft.milestone(collective, Task.STOPPED, requiredIf(planned.stopping))
-                .setPriority(OperationPlanner.INFINITY);
+        milestonePair(draft, collective, Task.STOP, planned.stopping);
+        if (!planned.restarting)
+            draft.newest(collective, Task.STOP).orElseThrow().setMigratable(true);
     }
 
     /// Adds the milestones promote, promoted, demote and demoted. As in Pacemaker, the instances are planned a second time
@@ -57,18 +55,18 @@ final class CloneOperations {
             planned.add(instance);
         }
         PlanDraft draft = planning.draft();
-        draft.milestone(clone, Task.PROMOTE, requiredIf(planned.promoting));
-        draft.milestone(clone, Task.PROMOTED, requiredIf(planned.promoting))
-                .setPriority(OperationPlanner.INFINITY);
+        milestonePair(draft, clone, Task.PROMOTE, planned.promoting);
         Notifications.planMilestones(planning.draft(), clone, List.of(Task.PROMOTE));
-        draft.milestone(clone, Task.DEMOTE, requiredIf(planned.demoting));
-        draft.milestone(clone, Task.DEMOTED, requiredIf(planned.demoting))
-                .setPriority(OperationPlanner.INFINITY);
+        milestonePair(draft, clone, Task.DEMOTE, planned.demoting);
         Notifications.planMilestones(planning.draft(), clone, List.of(Task.DEMOTE));
     }
 
-    private static Necessity requiredIf(boolean required) {
-        return required ? Necessity.REQUIRED : Necessity.OPTIONAL;
+    /// Adds the milestones before and after a task. Returns the closing one, which is reached even in an aborted transition.
+    static Action milestonePair(PlanDraft draft, Resource owner, TaskName task, boolean required) {
+        draft.milestone(owner, task, Necessity.requiredIf(required));
+        Action closing = draft.milestone(owner, task.completion(), Necessity.requiredIf(required));
+        closing.setPriority(Action.DESPITE_ABORT);
+        return closing;
     }
 
     /// Collects the tasks that are required for at least one instance.

@@ -22,13 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// `PLAIN` only sets a sequence, and `GATE` also blocks the later action if the earlier one can't run. The `SHOWS_` flags
 /// put a milestone into the graph when an action of an instance is required. [OrderFlag] defines all flags.
-final class CloneOrders {
-    private final LifecycleOrders lifecycle;
-
-    CloneOrders(LifecycleOrders lifecycle) {
-        this.lifecycle = lifecycle;
-    }
-
+record CloneOrders(LifecycleOrders lifecycle) {
     /// Adds the orders of the clone and of its instances. Each call of `order` names the earlier action first:
     /// `order(clone, START, instance, START, …)` starts the instance after the clone's milestone "start".
     void add(Clone clone) {

@@ -19,6 +19,7 @@ import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
+import java.util.List;
 import java.util.Optional;
 
 /// Plans the actions that bring running resources in line with a changed configuration: one for each [Difference].
@@ -33,7 +34,6 @@ import java.util.Optional;
 ///
 /// `FailedConfirmation` cancels a confirmation that is no longer needed. [InconclusiveChange] explains step 2.
 public final class ConfigurationChanges {
-
     private final PlanDraft draft;
     private final Planning planning;
     private final Situation situation;
@@ -133,17 +133,10 @@ public final class ConfigurationChanges {
     /// Deletes the node's history of the resource, for example after its agent has changed. The deletion comes between the
     /// stop and the start.
     private void cleanUp(Primitive resource, Node node) {
-        var condition = assignment.of(node);
-        if (situation.of(resource).failed() || !condition.online() || condition.unclean()) return;
+        if (situation.of(resource).failed() || !assignment.of(node).isClean()) return;
         draft.obtain(resource, Task.DELETE, node, Necessity.REQUIRED);
-        draft.order(
-                ActionOrder.side(resource, Task.STOP),
-                ActionOrder.side(resource, Task.DELETE),
-                OrderFlag.PLAIN);
-        draft.order(
-                ActionOrder.side(resource, Task.DELETE),
-                ActionOrder.side(resource, Task.START),
-                OrderFlag.PLAIN);
+        draft.orderTasks(resource, Task.STOP, Task.DELETE, OrderFlag.PLAIN);
+        draft.orderTasks(resource, Task.DELETE, Task.START, OrderFlag.PLAIN);
     }
 
     /// Plans a reload. It is dropped if the resource is stopped or demoted after all, because the agent then reads the new
@@ -153,16 +146,8 @@ public final class ConfigurationChanges {
         draft.reload(resource);
         draft.obtain(resource, Task.RELOAD, node, Necessity.REQUIRED)
                 .suggestReason(ActionReason.Own.DEFINITION_CHANGED);
-        draft.order(
-                ActionOrder.side(resource, Task.RELOAD),
-                ActionOrder.side(resource, Task.STOP),
-                OrderFlag.PLAIN,
-                OrderFlag.CANCELS_FIRST);
-        draft.order(
-                ActionOrder.side(resource, Task.RELOAD),
-                ActionOrder.side(resource, Task.DEMOTE),
-                OrderFlag.PLAIN,
-                OrderFlag.CANCELS_FIRST);
+        for (Task down : List.of(Task.STOP, Task.DEMOTE))
+            draft.orderTasks(resource, Task.RELOAD, down, OrderFlag.PLAIN, OrderFlag.CANCELS_FIRST);
     }
 
     private Action cancel(Difference.Cancel difference) {
@@ -172,8 +157,7 @@ public final class ConfigurationChanges {
         // If the operation has several results, the call id comes from the first one.
         if (!cancel.meta().containsKey("call-id")) cancel.setMeta("call-id", difference.callId());
         cancel.suggestReason(new ActionReason.Remark(difference.reason()));
-        draft.order(
-                ActionOrder.side(resource, Task.STOP), ActionOrder.side(cancel), OrderFlag.PLAIN);
+        draft.order(ActionOrder.side(resource, Task.STOP), cancel, OrderFlag.PLAIN);
         return cancel;
     }
 }

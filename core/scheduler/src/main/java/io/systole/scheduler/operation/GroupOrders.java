@@ -3,7 +3,6 @@ package io.systole.scheduler.operation;
 import static io.systole.model.Task.DEMOTE;
 import static io.systole.model.Task.DEMOTED;
 import static io.systole.model.Task.PROMOTE;
-import static io.systole.model.Task.PROMOTED;
 import static io.systole.model.Task.RUNNING;
 import static io.systole.model.Task.START;
 import static io.systole.model.Task.STOP;
@@ -23,15 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// `PULLS_THEN` makes the later action required if the earlier one is. So a member that restarts takes all later members
 /// with it. The `SHOWS_` flags only put a milestone into the graph. `PLAIN` only sets the sequence.
 /// [OrderFlag] defines all flags. `lifecycle.order(a, x, b, y, …)` puts task `x` of `a` before task `y` of `b`.
-final class GroupOrders {
-    private final Situation situation;
-    private final LifecycleOrders lifecycle;
-
-    GroupOrders(Situation situation, LifecycleOrders lifecycle) {
-        this.situation = situation;
-        this.lifecycle = lifecycle;
-    }
-
+record GroupOrders(Situation situation, LifecycleOrders lifecycle) {
     void add(Group group) {
         lifecycle.order(group, STOP, group, STOPPED, OrderFlag.GATE);
         lifecycle.stopsBeforeStarting(group);
@@ -70,48 +61,38 @@ final class GroupOrders {
     /// start. In an unordered group no member follows another, so each is tied to the group's start.
     private void orderStart(Group group, Primitive member) {
         lifecycle.order(group, START, member, START, OrderFlag.SHOWS_FIRST);
-        lifecycle.order(
-                member,
-                START,
-                group,
-                RUNNING,
-                OrderFlag.GATE,
-                OrderFlag.PULLS_THEN,
-                OrderFlag.SHOWS_THEN);
-        if (!group.isOrdered()) {
-            lifecycle.order(
-                    group,
-                    START,
-                    member,
-                    START,
-                    OrderFlag.PULLS_THEN,
-                    OrderFlag.GATE,
-                    OrderFlag.SHOWS_FIRST);
-        }
+        completeAfter(group, member, START);
+        if (!group.isOrdered()) tieToGroup(group, member, START);
     }
 
     /// Orders the member's demotion like a stop, and its promotion like a start.
     private void orderRoleChanges(Group group, Primitive member, @Nullable Primitive previous) {
         orderStopOrDemotion(group, member, DEMOTE, DEMOTED, /* isFirst= */ previous == null);
+        completeAfter(group, member, PROMOTE);
+        lifecycle.order(group, PROMOTE, member, PROMOTE, OrderFlag.SHOWS_FIRST);
+        if (!group.isOrdered()) tieToGroup(group, member, PROMOTE);
+    }
+
+    private void completeAfter(Group group, Primitive member, TaskName task) {
         lifecycle.order(
                 member,
-                PROMOTE,
+                task,
                 group,
-                PROMOTED,
+                task.completion(),
                 OrderFlag.GATE,
                 OrderFlag.PULLS_THEN,
                 OrderFlag.SHOWS_THEN);
-        lifecycle.order(group, PROMOTE, member, PROMOTE, OrderFlag.SHOWS_FIRST);
-        if (!group.isOrdered()) {
-            lifecycle.order(
-                    group,
-                    PROMOTE,
-                    member,
-                    PROMOTE,
-                    OrderFlag.PULLS_THEN,
-                    OrderFlag.GATE,
-                    OrderFlag.SHOWS_FIRST);
-        }
+    }
+
+    private void tieToGroup(Group group, Primitive member, TaskName task) {
+        lifecycle.order(
+                group,
+                task,
+                member,
+                task,
+                OrderFlag.PULLS_THEN,
+                OrderFlag.GATE,
+                OrderFlag.SHOWS_FIRST);
     }
 
     /// Orders a member after the previous one. If the member runs although the previous one doesn't, the member stops before the

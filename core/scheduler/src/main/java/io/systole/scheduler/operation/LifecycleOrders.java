@@ -8,6 +8,7 @@ import static io.systole.model.Task.PROMOTE;
 import static io.systole.model.Task.START;
 import static io.systole.model.Task.STOP;
 import static io.systole.model.Task.STOPPED;
+import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Behavior;
 import io.systole.model.Role;
@@ -23,7 +24,6 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.InstanceHandover;
 import io.systole.scheduler.plan.Action;
-import io.systole.scheduler.plan.ActionOrder;
 import io.systole.scheduler.plan.ActionView;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
@@ -111,11 +111,7 @@ public final class LifecycleOrders {
             TaskName thenTask,
             OrderFlag flag,
             OrderFlag... more) {
-        draft.order(end(first, firstTask), end(then, thenTask), flag, more);
-    }
-
-    private static ActionOrder.End end(Resource resource, TaskName task) {
-        return ActionOrder.side(resource, task);
+        draft.order(side(first, firstTask), side(then, thenTask), flag, more);
     }
 
     private void addForPrimitive(Primitive resource) {
@@ -125,10 +121,9 @@ public final class LifecycleOrders {
         if (!situation.of(resource).managed() || constraints.isFrozen(resource)) return;
         // These flags make a restart of the two actions: if either is required, so is the other.
         if (!movingInstances.startsBeforeStop(resource))
-            order(
+            draft.orderTasks(
                     resource,
                     STOP,
-                    resource,
                     START,
                     OrderFlag.PLAIN,
                     OrderFlag.PULLS_THEN,
@@ -139,18 +134,13 @@ public final class LifecycleOrders {
                         || situation.of(resource).role().above(Role.UNPROMOTED);
         if (hasRoles) {
             // While the resource is promoted, a required stop makes the demotion required.
-            order(resource, DEMOTE, resource, STOP, OrderFlag.PULLS_PROMOTED);
-            order(resource, START, resource, PROMOTE, OrderFlag.GATE);
+            draft.orderTasks(resource, DEMOTE, STOP, OrderFlag.PULLS_PROMOTED);
+            draft.orderTasks(resource, START, PROMOTE, OrderFlag.GATE);
         }
         // A history is not deleted on a node where the resource has to be probed: a required probe
         // makes the deletion optional.
-        order(
-                resource,
-                FORGET_HISTORY,
-                resource,
-                MONITOR,
-                OrderFlag.SAME_NODE,
-                OrderFlag.CANCELS_FIRST);
+        draft.orderTasks(
+                resource, FORGET_HISTORY, MONITOR, OrderFlag.SAME_NODE, OrderFlag.CANCELS_FIRST);
         // If the resource needs an unfencing, that happens between its stop and its start.
         fencingRequests.unfenceBetween(resource);
         if (capacityMatters && !resource.utilization().isEmpty()) addCapacityOrders(resource);
@@ -165,15 +155,15 @@ public final class LifecycleOrders {
         if (!active.equals(assignment.node(resource).stream().toList())
                 || !situation.follows(Behavior.RESOLVE_STUCK_ACTIONS))
             for (Node node : active)
-                draft.order(end(resource, STOP), ActionOrder.side(capacityFreed(node)), CAPACITY);
+                draft.order(side(resource, STOP), capacityFreed(node), CAPACITY);
         // The initial nodes are all those that the placement has considered for the resource.
         for (Node node : assignment.initialNodes(resource)) {
             // Create the pseudo-action even where nothing arrives: Pacemaker numbers one for each
             // node.
             Action freed = capacityFreed(node);
             if (node != target) continue;
-            draft.order(ActionOrder.side(freed), end(resource, START), CAPACITY);
-            draft.order(ActionOrder.side(freed), end(resource, MIGRATE_TO), CAPACITY);
+            draft.order(freed, side(resource, START), CAPACITY);
+            draft.order(freed, side(resource, MIGRATE_TO), CAPACITY);
         }
     }
 

@@ -7,16 +7,12 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.planning.Planning;
 
 /// Plans the starts, stops and role changes of all resources, and the milestones (pseudo-actions such as "running") of groups,
 /// clones and bundles.
 public final class OperationPlanner {
-    /// The priority of steps that the controller begins even in an aborted transition.
-    static final int INFINITY = 1_000_000;
-
     private OperationPlanner() {}
 
     /// Plans all resources in the order of their placement. Monitors are planned with each primitive, and notifications
@@ -55,12 +51,10 @@ public final class OperationPlanner {
                 bundle.replicas().stream().map(replica -> (Resource) replica.container()).toList());
         bundle.inner().ifPresent(inner -> CloneOperations.plan(planning, inner));
         if (bundle.isPromotable()) {
-            milestones(planning, bundle, Task.PROMOTE, Task.PROMOTED, Task.DEMOTE, Task.DEMOTED);
-            // The end of a role change is confirmed even if the transition has been aborted.
-            for (Action action : planning.draft().actionsOf(bundle)) {
-                if (action.is(Task.PROMOTED) || action.is(Task.DEMOTED))
-                    action.setPriority(INFINITY);
-            }
+            CloneOperations.milestonePair(
+                    planning.draft(), bundle, Task.PROMOTE, /* required= */ false);
+            CloneOperations.milestonePair(
+                    planning.draft(), bundle, Task.DEMOTE, /* required= */ false);
         }
     }
 

@@ -81,7 +81,7 @@ final class PrimitiveOperations {
         orderLeftoversFirst();
         RecurringMonitors.plan(planning, resource);
         if (move instanceof MoveKind.Live live)
-            LiveMigrationActions.plan(draft, resource, live, planning.situation());
+            new LiveMigrationActions(draft, resource, live, planning.situation()).plan();
         ArrivalMonitorPlanner.plan(draft, resource, move, planning.situation());
     }
 
@@ -187,18 +187,14 @@ final class PrimitiveOperations {
 
     /// Plans the steps down to stopped and back to the current role. They are required only if the resource must stop.
     private void planRestart(boolean stopNeeded) {
-        Necessity need = stopNeeded ? Necessity.REQUIRED : Necessity.OPTIONAL;
+        Necessity need = Necessity.requiredIf(stopNeeded);
         for (var change : RoleStep.from(role, Role.STOPPED))
             step(change.step(), current, need, /* restarting= */ true);
         // A resource that is going down, or is blocked, does not return to its current role.
         if (role.above(nextRole) || isBlocked()) return;
         for (var change : RoleStep.from(Role.STOPPED, role)) {
             boolean required = stopNeeded || (change.leadsTo() == Role.PROMOTED && promoteNeeded());
-            step(
-                    change.step(),
-                    assigned,
-                    required ? Necessity.REQUIRED : Necessity.OPTIONAL,
-                    /* restarting= */ true);
+            step(change.step(), assigned, Necessity.requiredIf(required), /* restarting= */ true);
         }
     }
 
@@ -223,20 +219,12 @@ final class PrimitiveOperations {
     /// Plans a stop on each node where the resource is active. If a half-done migration is resumed, its target is spared,
     /// and the stop that cleans up its source is required.
     private void stop(Necessity need, boolean restarting) {
-        Optional<Node> resumedTarget =
-                move instanceof MoveKind.Live(var _, var to, var resumed) && resumed
-                        ? Optional.of(to)
-                        : Optional.empty();
+        boolean resumes = move instanceof MoveKind.Live live && live.resumed();
         for (Node node : List.copyOf(activity.active())) {
             if (isExpected(node, restarting)) continue;
-            if (resumedTarget.filter(node::equals).isPresent() && assigned.equals(resumedTarget))
-                continue;
+            if (resumes && planning.assignment().isOn(resource, node)) continue;
             Action stop =
-                    draft.obtain(
-                            resource,
-                            Task.STOP,
-                            node,
-                            resumedTarget.isPresent() ? Necessity.REQUIRED : need);
+                    draft.obtain(resource, Task.STOP, node, resumes ? Necessity.REQUIRED : need);
             fenceIfUnreachable(stop);
             if (assigned.isEmpty()) stop.setReason(ActionReason.Own.NO_NODE);
             else if (restarting && stopsOnlyUnexpected)

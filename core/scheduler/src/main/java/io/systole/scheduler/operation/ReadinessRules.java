@@ -10,50 +10,42 @@ import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.Readiness;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
-import java.util.Optional;
 
 /// Decides whether an operation can run: its node must be available and, if it needs quorum, `no-quorum-policy` must allow it.
-public final class ReadinessRules implements Readiness {
-    private static final Verdict IMPOSSIBLE = new Verdict.Blocked(/* reason= */ Optional.empty());
-    private static final Verdict READY = new Verdict.Ready(/* forgetReason= */ false);
-
-    /// Also erases the action's reason, as Pacemaker does for actions that need no quorum.
-    private static final Verdict READY_WITHOUT_REASON = new Verdict.Ready(/* forgetReason= */ true);
-
-    private final Situation situation;
-    private final Assignment assignment;
-
-    public ReadinessRules(Situation situation, Assignment assignment) {
-        this.situation = situation;
-        this.assignment = assignment;
+public record ReadinessRules(Situation situation, Assignment assignment) implements Readiness {
+    @Override
+    public void update(Action action) {
+        Node node = action.node().orElse(null);
+        if (node == null || (!action.mayRunOnDc() && !isAvailable(node))) {
+            action.setRunnable(false);
+        } else if (action.prerequisite() == Action.Prerequisite.NOTHING) {
+            // The action needs neither quorum nor fencing. As in Pacemaker, it is still impossible
+            // on a guest node whose host is down and can't be fenced, and else loses its reason.
+            action.setRunnable(!node.isGuest() || situation.canFence(node));
+            if (action.isRunnable()) action.forgetReason();
+        } else {
+            Resource resource = action.resource().orElseThrow();
+            switch (effectivePolicy(resource)) {
+                case STOP -> block(action, ActionReason.Own.NO_QUORUM);
+                case FREEZE -> {
+                    if (!mayContinue(resource)) block(action, ActionReason.Own.QUORUM_FREEZE);
+                }
+                case IGNORE, DEMOTE, FENCE -> action.setRunnable(true);
+            }
+        }
     }
 
-    @Override
-    public Verdict of(Action action) {
-        if (action.node().isEmpty()) return IMPOSSIBLE;
-        Node node = action.node().get();
+    /// An offline guest node counts as available, because its VM may start in this transition. The exception is one that must be
+    /// fenced by a restart of its VM (`needsReset`).
+    private boolean isAvailable(Node node) {
         NodeCondition condition = assignment.of(node);
-        // An offline guest node counts as reachable, because its VM may start in this transition.
-        // The exception is one that must be fenced by a restart of its VM (`needsReset`).
-        boolean reachable =
-                condition.online() || (node.isGuest() && !condition.contact().needsReset());
-        if (!action.mayRunOnDc() && (!reachable || condition.pending())) return IMPOSSIBLE;
-        // The action needs neither quorum nor fencing.
-        if (action.prerequisite() == Action.Prerequisite.NOTHING) {
-            // As in Pacemaker, the action is still impossible on a guest node whose host is down
-            // and can't be fenced.
-            boolean lostGuest = node.isGuest() && !situation.canFence(node);
-            return lostGuest ? IMPOSSIBLE : READY_WITHOUT_REASON;
-        }
-        Resource resource = action.resource().orElseThrow();
-        return switch (effectivePolicy(resource)) {
-            case STOP -> new Verdict.Blocked(Optional.of(ActionReason.Own.NO_QUORUM));
-            case FREEZE ->
-                    mayContinue(resource)
-                            ? new Verdict.Unchanged()
-                            : new Verdict.Blocked(Optional.of(ActionReason.Own.QUORUM_FREEZE));
-            case IGNORE, DEMOTE, FENCE -> READY;
-        };
+        return !condition.pending()
+                && (condition.online() || (node.isGuest() && !condition.contact().needsReset()));
+    }
+
+    private static void block(Action action, ActionReason reason) {
+        action.setReason(reason);
+        action.setRunnable(false);
     }
 
     /// Returns the `no-quorum-policy` that applies to the resource. `demote` lets promotable instances run, and stops all

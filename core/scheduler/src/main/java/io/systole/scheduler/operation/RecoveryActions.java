@@ -61,16 +61,14 @@ public final class RecoveryActions {
                 && !resource.isConnection())
             draft.order(
                     side(resource, Task.STOP),
-                    side(clear),
+                    clear,
                     OrderFlag.PLAIN,
                     OrderFlag.GATE,
                     OrderFlag.YIELDS);
         // PULLS_THEN: a required fencing also makes the clearing required.
         afterFencingOf.ifPresent(remote ->
                 draft.order(
-                        side(planning.fencingRequests().fencing(remote)),
-                        side(clear),
-                        OrderFlag.PULLS_THEN));
+                        planning.fencingRequests().fencing(remote), clear, OrderFlag.PULLS_THEN));
         return clear;
     }
 }

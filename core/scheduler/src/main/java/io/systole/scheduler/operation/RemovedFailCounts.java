@@ -29,7 +29,7 @@ public final class RemovedFailCounts {
                 Action clear =
                         RecoveryActions.clearFailures(
                                 planning, primitive, node, /* afterFencingOf= */ Optional.empty());
-                planning.draft().order(side(clear), side(primitive, Task.STOP), OrderFlag.PLAIN);
+                planning.draft().order(clear, side(primitive, Task.STOP), OrderFlag.PLAIN);
             }
         }
     }

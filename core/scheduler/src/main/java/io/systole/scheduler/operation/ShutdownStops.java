@@ -24,14 +24,10 @@ public final class ShutdownStops {
                         .flatMap(ClusterShutdown::stopLimit);
         if (limit.isEmpty()) return;
         for (Action action : chosen)
-            if (action.is(Task.STOP))
-                action.primitive()
-                        .filter(Primitive::isVm)
-                        .ifPresent(vm ->
-                                limit(
-                                        action,
-                                        inventory.parameters(vm, action.node()),
-                                        limit.get()));
+            if (action.is(Task.STOP) && action.isOf(Primitive::isVm)) {
+                Primitive vm = action.primitive().orElseThrow();
+                limit(action, inventory.parameters(vm, action.node()), limit.get());
+            }
     }
 
     private static void limit(Action stop, Map<String, String> parameters, Duration limit) {

@@ -1,6 +1,5 @@
 package io.systole.scheduler.ordering;
 
-import io.systole.model.Interval;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Resolves each [ActionOrder], which may name only resources and tasks, to relations between the actions that exist in the
-/// draft. An order has two [End]s, `first` and `then`. An `End.This` is one action, and an `End.Of` stands for all actions
+/// draft. An order has two [End]s, `first` and `then`. An [Action] stands for itself, and an `End.Of` stands for all actions
 /// of a resource with a given task.
 record OrderRelations(PlanDraft draft, Assignment assignment) {
     void apply(ActionOrder order) {
@@ -25,7 +24,7 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
         if (order.first().resource().isPresent()) {
             for (Action first : firsts(order, order.first().resource().get()))
                 relateThens(first, order);
-        } else if (order.first() instanceof End.This(var first)) {
+        } else if (order.first() instanceof Action first) {
             relateThens(first, order);
         }
     }
@@ -42,12 +41,7 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
         if (role == Role.STOPPED && task.equals(Task.STOP)) return List.of();
         if (role == Role.UNPROMOTED && task.equals(Task.DEMOTE)) return List.of();
         return List.of(
-                draft.obtain(
-                        resource,
-                        task,
-                        intervalOf(order.first()),
-                        /* node= */ Optional.empty(),
-                        Necessity.OPTIONAL));
+                draft.obtain(resource, task, /* node= */ Optional.empty(), Necessity.OPTIONAL));
     }
 
     /// Relates one earlier action to each later action of the order.
@@ -80,16 +74,8 @@ record OrderRelations(PlanDraft draft, Assignment assignment) {
 
     List<Action> matching(End end) {
         return switch (end) {
-            case End.This(var action) -> List.of(action);
-            case End.Of(var resource, var task, var interval) ->
-                    draft.all(resource, task, interval);
-        };
-    }
-
-    private static Interval intervalOf(End end) {
-        return switch (end) {
-            case End.This(var action) -> new Interval(action.intervalMillis());
-            case End.Of(var _, var _, var millis) -> new Interval(millis);
+            case Action action -> List.of(action);
+            case End.Of(var resource, var task) -> draft.all(resource, task);
         };
     }
 }

@@ -3,7 +3,6 @@ package io.systole.scheduler.plan;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,13 +20,16 @@ import org.jspecify.annotations.Nullable;
 /// An action belongs to a [PlanDraft], and is mutable until the draft is frozen; then it becomes a [PlannedAction]. An action is
 /// *optional* until something requires it, and *runnable* unless something prevents it. A [Relation] is an order between
 /// this action and one other action.
-public final class Action implements ActionView {
+public final class Action extends ActionView implements ActionOrder.End {
     /// What a start or promotion has to wait for.
     public enum Prerequisite {
         NOTHING,
         QUORUM,
         FENCING
     }
+
+    /// The priority of steps that the controller begins even in an aborted transition.
+    public static final int DESPITE_ABORT = 1_000_000;
 
     /// Above this number of later actions, the relations to them are indexed.
     private static final int INDEX_THRESHOLD = 16;
@@ -36,10 +38,6 @@ public final class Action implements ActionView {
     /// the draft. These depend on an action's node and task, and on whether it is required, runnable or migratable.
     private final Revision revision;
 
-    private final int id;
-    private final String key;
-    private final @Nullable Resource resource;
-    private final long intervalMillis;
     private final Map<String, String> meta = new LinkedHashMap<>();
     private final List<Relation> before = new ArrayList<>();
     private final List<Relation> after = new ArrayList<>();
@@ -77,32 +75,15 @@ public final class Action implements ActionView {
             long intervalMillis,
             @Nullable Resource resource,
             @Nullable Node node) {
+        super(id, key, intervalMillis, Optional.ofNullable(resource));
         this.revision = revision;
-        this.id = id;
-        this.key = key;
         this.task = task;
-        this.intervalMillis = intervalMillis;
-        this.resource = resource;
         this.node = node;
     }
 
-    public int id() {
-        return id;
-    }
-
-    /// Returns `RSC_TASK_INTERVAL`, or the name of a cluster action.
-    public String key() {
-        return key;
-    }
-
-    /// Returns the task, which is `cancel` for the cancellation of a recurring operation.
+    @Override
     public TaskName task() {
         return task;
-    }
-
-    @Override
-    public boolean is(TaskName taskName) {
-        return task.equals(taskName);
     }
 
     /// If this is a cancellation, returns the task of the recurring operation that it ends.
@@ -110,30 +91,8 @@ public final class Action implements ActionView {
         return Optional.ofNullable(cancelledTask);
     }
 
-    @Override
-    public long intervalMillis() {
-        return intervalMillis;
-    }
-
-    public boolean isRecurring() {
-        return intervalMillis > 0;
-    }
-
-    public Optional<Resource> resource() {
-        return Optional.ofNullable(resource);
-    }
-
     public boolean belongsTo(Resource candidate) {
-        return resource == candidate;
-    }
-
-    @Override
-    public Optional<Primitive> primitive() {
-        return resource instanceof Primitive primitive ? Optional.of(primitive) : Optional.empty();
-    }
-
-    public boolean isOfSameResourceAs(Action other) {
-        return resource != null && resource == other.resource;
+        return resource().orElse(null) == candidate;
     }
 
     @Override
@@ -145,12 +104,9 @@ public final class Action implements ActionView {
         return node == candidate;
     }
 
+    @Override
     public boolean isRequired() {
         return required;
-    }
-
-    public boolean isOptional() {
-        return !required;
     }
 
     public boolean isRunnable() {
@@ -404,10 +360,5 @@ public final class Action implements ActionView {
         }
         before.clear();
         before.addAll(merged);
-    }
-
-    @Override
-    public String toString() {
-        return key + (node == null ? "" : " on " + node);
     }
 }

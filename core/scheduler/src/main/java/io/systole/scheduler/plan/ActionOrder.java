@@ -11,34 +11,17 @@ public record ActionOrder(End first, End then, OrderFlags flags) {
         return new ActionOrder(first, then, flags.with(flag));
     }
 
-    /// One side of an order.
-    public sealed interface End {
+    /// One side of an order: a single action, or a task of a resource.
+    public sealed interface End permits Action, End.Of {
         Optional<Resource> resource();
 
         TaskName task();
 
-        /// All actions that the resource will have for this task.
-        record Of(Resource owner, TaskName task, long intervalMillis) implements End {
-            public Of(Resource owner, TaskName task) {
-                this(owner, task, 0);
-            }
-
+        /// All non-recurring actions that the resource will have for this task.
+        record Of(Resource owner, TaskName task) implements End {
             @Override
             public Optional<Resource> resource() {
                 return Optional.of(owner);
-            }
-        }
-
-        /// A single action.
-        record This(Action action) implements End {
-            @Override
-            public Optional<Resource> resource() {
-                return action.resource();
-            }
-
-            @Override
-            public TaskName task() {
-                return action.task();
             }
         }
     }
@@ -46,10 +29,5 @@ public record ActionOrder(End first, End then, OrderFlags flags) {
     /// Returns the end of an order that stands for all non-recurring actions of the resource with this task.
     public static End side(Resource resource, TaskName task) {
         return new End.Of(resource, task);
-    }
-
-    /// Returns the end of an order that stands for this action alone.
-    public static End side(Action action) {
-        return new End.This(action);
     }
 }

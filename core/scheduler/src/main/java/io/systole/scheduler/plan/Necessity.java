@@ -3,5 +3,9 @@ package io.systole.scheduler.plan;
 /// Specifies whether a requested action has to happen, or happens only if something else requires it.
 public enum Necessity {
     OPTIONAL,
-    REQUIRED
+    REQUIRED;
+
+    public static Necessity requiredIf(boolean required) {
+        return required ? REQUIRED : OPTIONAL;
+    }
 }

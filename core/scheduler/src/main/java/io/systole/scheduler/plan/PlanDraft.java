@@ -106,37 +106,27 @@ public final class PlanDraft {
                         : actionIndex.of(task, millis);
         Action found =
                 known.isEmpty()
-                        ? make(resource, task, interval, node.orElse(null), necessity)
+                        ? make(resource, task, interval, node.orElse(null))
                         : known.getFirst();
         updateNecessity(found, resource, necessity);
         if (found.node().isPresent() && !found.knowsOwnParameters() && !found.isPseudo())
             found.setOwnParameters(details.parametersOf(found, found.node().get()));
-        if (!found.isPseudo()) updateRunnable(found);
+        if (!found.isPseudo()) readiness.update(found);
         return found;
     }
 
-    private Action make(
-            Resource resource,
-            TaskName task,
-            Interval interval,
-            @Nullable Node node,
-            Necessity necessity) {
-        Action action = makeUnindexed(resource, task, interval, node, necessity);
+    private Action make(Resource resource, TaskName task, Interval interval, @Nullable Node node) {
+        Action action = makeUnindexed(resource, task, interval, node);
         actionIndex(resource).add(action);
         return action;
     }
 
     private Action makeUnindexed(
-            Resource resource,
-            TaskName task,
-            Interval interval,
-            @Nullable Node node,
-            Necessity necessity) {
+            Resource resource, TaskName task, Interval interval, @Nullable Node node) {
         String key = resource.id() + "_" + task + "_" + interval.millis();
         var action = create(key, task, interval.millis(), resource, node);
         details.metaOf(resource, task, interval, key).forEach(action::setMeta);
         action.setPrerequisite(details.prerequisiteOf(resource, task));
-        if (necessity == Necessity.REQUIRED) action.require();
         // The DC can delete a history even if its node is offline.
         if (task.equals(Task.FORGET_HISTORY)) action.allowOnDc();
 
@@ -146,9 +136,10 @@ public final class PlanDraft {
     /// Adds a required operation, even if one with the same key exists. The operation can't be looked up, so an order that names
     /// only a resource and a task doesn't apply to it.
     public Action addUnindexed(Resource resource, TaskName task, Interval interval, Node node) {
-        Action action = makeUnindexed(resource, task, interval, node, Necessity.REQUIRED);
+        Action action = makeUnindexed(resource, task, interval, node);
+        action.require();
         action.setOwnParameters(details.parametersOf(action, node));
-        updateRunnable(action);
+        readiness.update(action);
         return action;
     }
 
@@ -182,32 +173,15 @@ public final class PlanDraft {
         else if (necessity == Necessity.REQUIRED) action.require();
     }
 
-    /// Applies the verdict of [Readiness]: whether the action can run, and whether its reason is replaced or erased.
-    private void updateRunnable(Action action) {
-        switch (readiness.of(action)) {
-            case Readiness.Verdict.Ready(var forgetReason) -> {
-                if (forgetReason) action.forgetReason();
-                action.setRunnable(true);
-            }
-            case Readiness.Verdict.Blocked(var reason) -> {
-                reason.ifPresent(action::setReason);
-                action.setRunnable(false);
-            }
-            case Readiness.Verdict.Unchanged() -> {}
-        }
-    }
-
     /// Obtains a *milestone*: a pseudo-action that marks a point in time for a group, clone or bundle, such as the start of all
     /// its instances.
     public Action milestone(Resource collective, TaskName task, Necessity necessity) {
-        var known = newest(collective, task);
-        if (known.isPresent()) {
-            if (necessity == Necessity.REQUIRED) known.get().require();
-            return known.get();
+        Action action = newest(collective, task).orElse(null);
+        if (action == null) {
+            action = make(collective, task, Interval.ONCE, /* node= */ null);
+            action.setPseudo(true);
         }
-        var action = make(collective, task, Interval.ONCE, /* node= */ null, necessity);
-        action.setPseudo(true);
-        action.setRunnable(true);
+        if (necessity == Necessity.REQUIRED) action.require();
         return action;
     }
 
@@ -223,33 +197,32 @@ public final class PlanDraft {
 
     /// Obtains a milestone with an explicit key, as notifications need.
     public Action milestone(Resource collective, String key, TaskName task, Necessity necessity) {
-        var known = actionIndex(collective).named(key);
-        if (known.isPresent()) {
-            if (necessity == Necessity.REQUIRED) known.get().require();
-            return known.get();
+        Action action = named(collective, key).orElse(null);
+        if (action == null) {
+            action = makeNamed(collective, key, task, /* node= */ null);
+            action.setPseudo(true);
         }
-        var action = create(key, task, /* millis= */ 0, collective, /* node= */ null);
-        details.metaOf(collective, task, Interval.ONCE, key).forEach(action::setMeta);
         if (necessity == Necessity.REQUIRED) action.require();
-        action.setPseudo(true);
-        actionIndex(collective).addNamed(action);
         return action;
     }
 
     /// Obtains an operation whose key doesn't follow from its task, such as a notification.
     public Action obtainKeyed(
             Resource resource, String key, TaskName task, Node node, Necessity necessity) {
-        var known = actionIndex(resource).named(key, node);
-        if (known.isPresent()) {
-            updateNecessity(known.get(), resource, necessity);
-            return known.get();
+        Action action = actionIndex(resource).named(key, node).orElse(null);
+        if (action == null) {
+            action = makeNamed(resource, key, task, node);
+            action.setOwnParameters(details.parametersOf(action, node));
+            readiness.update(action);
         }
+        updateNecessity(action, resource, necessity);
+        return action;
+    }
+
+    private Action makeNamed(Resource resource, String key, TaskName task, @Nullable Node node) {
         var action = create(key, task, /* millis= */ 0, resource, node);
         details.metaOf(resource, task, Interval.ONCE, key).forEach(action::setMeta);
         actionIndex(resource).addNamed(action);
-        updateNecessity(action, resource, necessity);
-        action.setOwnParameters(details.parametersOf(action, node));
-        updateRunnable(action);
         return action;
     }
 
@@ -295,11 +268,6 @@ public final class PlanDraft {
     /// Returns the non-recurring actions for this task, oldest first.
     public List<Action> all(Resource resource, TaskName task) {
         return actionIndex(resource).of(task, 0);
-    }
-
-    /// Returns the actions for this task and interval, oldest first.
-    public List<Action> all(Resource resource, TaskName task, long intervalMillis) {
-        return actionIndex(resource).of(task, intervalMillis);
     }
 
     /// Returns the non-recurring actions for this task on exactly this node, oldest first.
@@ -361,6 +329,12 @@ public final class PlanDraft {
 
     public void order(ActionOrder.End first, ActionOrder.End then, OrderFlags flags) {
         orders.add(new ActionOrder(first, then, flags));
+    }
+
+    /// Adds an order between two tasks of one resource.
+    public void orderTasks(
+            Resource resource, TaskName first, TaskName then, OrderFlag flag, OrderFlag... more) {
+        order(ActionOrder.side(resource, first), ActionOrder.side(resource, then), flag, more);
     }
 
     /// Orders two existing actions immediately, by a [Relation]. Does nothing if they already have an order that shares a

@@ -154,7 +154,7 @@ public final class FencingRequests {
                         && resource.options().requires().needsUnfencing();
         if (!concerned) return;
         for (Node node : assignment.initialNodes(resource)) {
-            var unfence = side(fencing(node, ON));
+            var unfence = fencing(node, ON);
             draft.order(side(resource, Task.STOP), unfence, OrderFlag.PLAIN, OrderFlag.SAME_NODE);
             draft.order(
                     unfence,

@@ -22,17 +22,12 @@ final class PriorityDelay {
     private static boolean isDelayed(Node node, Situation situation) {
         NodeCondition lost = situation.of(node);
         if (!node.isClusterNode() || lost.online()) return false;
-        int members = 0;
-        int online = 0;
-        int highest = Integer.MIN_VALUE;
-        int lowest = Integer.MAX_VALUE;
-        for (Node other : situation.nodes()) {
-            if (!other.isClusterNode()) continue;
-            members++;
-            if (situation.of(other).online()) online++;
-            highest = Math.max(highest, situation.of(other).priority());
-            lowest = Math.min(lowest, situation.of(other).priority());
-        }
-        return online * 2 <= members && highest != lowest && lost.priority() == highest;
+        var members =
+                situation.nodes().stream().filter(Node::isClusterNode).map(situation::of).toList();
+        long online = members.stream().filter(NodeCondition::online).count();
+        var priorities = members.stream().mapToInt(NodeCondition::priority).summaryStatistics();
+        return online * 2 <= members.size()
+                && priorities.getMax() != priorities.getMin()
+                && lost.priority() == priorities.getMax();
     }
 }

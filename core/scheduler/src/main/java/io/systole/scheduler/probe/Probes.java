@@ -40,7 +40,7 @@ import java.util.Set;
 
 /// Plans a probe for each resource on each node where its state is unknown, and makes starts wait for the results.
 ///
-/// `draft.order(side(a), side(b), …)` puts `a` before `b`. The flag `PLAIN` does only that, and `GATE` also blocks `b` if
+/// `draft.order(a, b, …)` puts `a` before `b`. The flag `PLAIN` does only that, and `GATE` also blocks `b` if
 /// `a` can't run. [OrderFlag] defines the other flags.
 public final class Probes {
     private final PlanDraft draft;
@@ -72,8 +72,7 @@ public final class Probes {
 
     private void plan() {
         for (Node node : situation.nodes()) {
-            NodeCondition condition = assignment.of(node);
-            if (!condition.online() || condition.unclean()) continue;
+            if (!assignment.of(node).isClean()) continue;
             if (!scope.allowsProbes(node)) continue;
             for (Resource resource : assignment.topLevel()) probeIfUnknown(resource, node);
         }
@@ -140,7 +139,7 @@ public final class Probes {
         // Recorded as pending, the probe would replace the only history entry that shows the VM.
         probe.setMeta("record-pending", "false");
         // After a stop the probe would miss the VM, which counts as a failure.
-        draft.order(side(probe), side(vm, Task.STOP), OrderFlag.PLAIN);
+        draft.order(probe, side(vm, Task.STOP), OrderFlag.PLAIN);
     }
 
     private Duration timeout(Primitive vm, Task task, Node node) {
@@ -157,10 +156,10 @@ public final class Probes {
         probe.setMeta(MigrationMeta.REPEATED_PROBE, "1");
         // Probe before a recovery stops the VM: the stop's entry would replace the evidence that a
         // history was lost.
-        draft.order(side(probe), side(resource, Task.STOP), OrderFlag.PLAIN);
+        draft.order(probe, side(resource, Task.STOP), OrderFlag.PLAIN);
         for (Node host : hostsWithoutHistory)
             for (Action first : draft.actionsOn(resource, Task.MONITOR, host))
-                draft.order(side(first), side(probe), OrderFlag.PLAIN);
+                draft.order(first, probe, OrderFlag.PLAIN);
     }
 
     /// Plans the missing probes of the resource on the node, and returns whether there are any.
@@ -253,11 +252,11 @@ public final class Probes {
         Resource waiting = resource.top() instanceof Clone clone ? clone : resource;
         // Without the probe's result, a resource that seems stopped must not start.
         if (!probe.isRunnable() && !situation.of(waiting).isActive()) {
-            draft.order(side(probe), side(waiting, Task.START), OrderFlag.PLAIN, OrderFlag.GATE);
+            draft.order(probe, side(waiting, Task.START), OrderFlag.PLAIN, OrderFlag.GATE);
         } else {
-            draft.order(side(probe), side(waiting, Task.START), OrderFlag.PLAIN);
+            draft.order(probe, side(waiting, Task.START), OrderFlag.PLAIN);
         }
-        draft.order(side(probe), side(waiting, Task.RELOAD), OrderFlag.PLAIN);
+        draft.order(probe, side(waiting, Task.RELOAD), OrderFlag.PLAIN);
         // The instance may turn out to be promoted, for example after its controller has died. So
         // no other instance is promoted before the probe. YIELDS drops this order if it makes a
         // cycle.
@@ -265,7 +264,7 @@ public final class Probes {
                 && clone.isPromotable()
                 && node.isClusterNode()
                 && situation.follows(Behavior.PROBE_BEFORE_PROMOTION))
-            draft.order(side(probe), side(clone, Task.PROMOTE), OrderFlag.PLAIN, OrderFlag.YIELDS);
+            draft.order(probe, side(clone, Task.PROMOTE), OrderFlag.PLAIN, OrderFlag.YIELDS);
         return probe;
     }
 
@@ -321,9 +320,7 @@ public final class Probes {
                 any = true;
                 Action probe = probeOf(replica.connection().get(), node);
                 draft.order(
-                        side(replica.container(), Task.START),
-                        side(probe),
-                        OrderFlag.REMOTE_PROBE_GATE);
+                        side(replica.container(), Task.START), probe, OrderFlag.REMOTE_PROBE_GATE);
             }
         }
         return any;
@@ -336,7 +333,7 @@ public final class Probes {
         for (Bundle.Replica other : bundle.replicas()) {
             if (other.container().equals(probed.container())) continue;
             draft.order(
-                    side(probe),
+                    probe,
                     side(other.container(), Task.START),
                     OrderFlag.PLAIN,
                     OrderFlag.SAME_NODE);

@@ -139,7 +139,7 @@ final class UnseenArrivals {
     }
 
     private boolean canBeProbed(Node node) {
-        return assignment.of(node).online() && assignment.of(node).isClean();
+        return assignment.of(node).isClean();
     }
 
     /// Returns the time of the latest result from a host that the VM may have left unnoticed. If the VM counts as active,

@@ -21,28 +21,16 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 
 /// Plans the recurring monitors and other recurring operations of a primitive: starts those for its next role and node, and
 /// cancels those for other roles.
 ///
-/// In the orders, `side` names one of the two actions. With the flag `GATE` the later action can't run if the earlier one
+/// In the orders, `side` names a task of a resource. With the flag `GATE` the later action can't run if the earlier one
 /// can't. With `PULLS_THEN` it is required if the earlier one is, so that a monitor is started again after each start or
 /// reload.
 public final class RecurringMonitors {
-    private static final Set<Task> NEVER_RECURRING =
-            EnumSet.of(
-                    Task.START,
-                    Task.STOP,
-                    Task.PROMOTE,
-                    Task.DEMOTE,
-                    Task.MIGRATE_TO,
-                    Task.MIGRATE_FROM,
-                    Task.RELOAD);
-
     private final PlanDraft draft;
     private final Situation situation;
     private final Assignment assignment;
@@ -108,7 +96,8 @@ public final class RecurringMonitors {
         return operation.interval().isRecurring()
                 && !operation.id().isEmpty()
                 && !operation.attribute("name", "").isEmpty()
-                && !NEVER_RECURRING.contains(operation.task())
+                && !operation.task().changesState()
+                && !operation.task().equals(Task.RELOAD)
                 && hasSensibleRole(operation)
                 && operation.isEnabled();
     }
@@ -146,16 +135,12 @@ public final class RecurringMonitors {
         if (nextRole == Role.PROMOTED)
             monitor.setMeta("op_target_rc", Integer.toString(ExitCode.PROMOTED));
         if (!assignment.isManaged(resource)) return;
-        draft.order(
-                side(resource, Task.START), side(monitor), OrderFlag.PULLS_THEN, OrderFlag.GATE);
-        draft.order(
-                side(resource, Task.RELOAD), side(monitor), OrderFlag.PULLS_THEN, OrderFlag.GATE);
+        draft.order(side(resource, Task.START), monitor, OrderFlag.PULLS_THEN, OrderFlag.GATE);
+        draft.order(side(resource, Task.RELOAD), monitor, OrderFlag.PULLS_THEN, OrderFlag.GATE);
         if (nextRole == Role.PROMOTED)
-            draft.order(
-                    side(resource, Task.PROMOTE), side(monitor), OrderFlag.PLAIN, OrderFlag.GATE);
+            draft.order(side(resource, Task.PROMOTE), monitor, OrderFlag.PLAIN, OrderFlag.GATE);
         else if (assignment.currentRole(resource) == Role.PROMOTED)
-            draft.order(
-                    side(resource, Task.DEMOTE), side(monitor), OrderFlag.PLAIN, OrderFlag.GATE);
+            draft.order(side(resource, Task.DEMOTE), monitor, OrderFlag.PLAIN, OrderFlag.GATE);
     }
 
     /// Returns the operation's action on the node, if the draft has one. An earlier stage has added an optional action for
@@ -205,11 +190,10 @@ public final class RecurringMonitors {
         Role role = assignment.currentRole(resource);
         boolean unpromoted = role == Role.STARTED || role == Role.UNPROMOTED;
         if (unpromoted && nextRole == Role.PROMOTED)
-            draft.order(side(cancel), side(resource, Task.PROMOTE), OrderFlag.GATE);
+            draft.order(cancel, side(resource, Task.PROMOTE), OrderFlag.GATE);
         if (unpromoted && nextRole == Role.STOPPED)
-            draft.order(side(cancel), side(resource, Task.STOP), OrderFlag.GATE);
-        if (role == Role.PROMOTED)
-            draft.order(side(cancel), side(resource, Task.DEMOTE), OrderFlag.GATE);
+            draft.order(cancel, side(resource, Task.STOP), OrderFlag.GATE);
+        if (role == Role.PROMOTED) draft.order(cancel, side(resource, Task.DEMOTE), OrderFlag.GATE);
     }
 
     /// Plans an operation with `role=Stopped`, which checks that the resource stays stopped. It runs on all nodes but the
@@ -225,7 +209,7 @@ public final class RecurringMonitors {
                 if (existing.isEmpty()) continue;
                 Action cancel = draft.cancel(resource, operation.task(), interval, node);
                 if (nextRole == Role.STARTED || nextRole == Role.UNPROMOTED) {
-                    draft.order(side(cancel), side(resource, Task.START), OrderFlag.GATE);
+                    draft.order(cancel, side(resource, Task.START), OrderFlag.GATE);
                 }
                 continue;
             }
@@ -249,14 +233,13 @@ public final class RecurringMonitors {
         boolean managed = assignment.isManaged(resource);
         if (managed) {
             for (Action probe : draft.actionsOn(resource, Task.MONITOR, node)) {
-                draft.order(side(probe), side(monitor), OrderFlag.GATE);
+                draft.order(probe, monitor, OrderFlag.GATE);
             }
         }
         for (Action stop : draft.actionsOn(resource, Task.STOP, node)) {
             if (stop.isRequired() && monitor.isRequired() && !managed) monitor.makeOptional();
             if (!stop.isRunnable()) monitor.setRunnable(false);
-            if (managed)
-                draft.order(side(stop), side(monitor), OrderFlag.PULLS_THEN, OrderFlag.GATE);
+            if (managed) draft.order(stop, monitor, OrderFlag.PULLS_THEN, OrderFlag.GATE);
         }
         var condition = assignment.of(node);
         if (!condition.isClean()) monitor.setRunnable(false);

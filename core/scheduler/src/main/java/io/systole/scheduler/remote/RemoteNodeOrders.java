@@ -16,7 +16,6 @@ import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.Situation;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,20 +50,16 @@ public final class RemoteNodeOrders {
         var situation = planning.situation();
         var assignment = planning.assignment();
         if (!situation.options().startupProbes()) return;
-        var lost = new ArrayList<RecoveryNeed.FencingWanted>();
+        var remotes = new RemoteNodeOrders(planning);
         for (Node node : situation.nodes()) {
             boolean remote = node.kind() == Node.Kind.REMOTE && node.connection().isPresent();
             if (remote
                     && !assignment.of(node).online()
                     && RemoteState.of(node, situation, assignment) == RemoteState.FAILED) {
-                lost.add(
-                        new RecoveryNeed.FencingWanted(
-                                node,
-                                FencingReason.OfNode.CONNECTION_HAS_NO_HOST,
-                                /* considerPriorityDelay= */ false));
+                remotes.requestFencing(node, FencingReason.OfNode.CONNECTION_HAS_NO_HOST);
             }
         }
-        planning.markLost(lost);
+        planning.markLost(List.copyOf(remotes.demands.values()));
     }
 
     /// Adds the orders, and requests fencing of nodes whose resources can't be reached any more.
@@ -88,7 +83,7 @@ public final class RemoteNodeOrders {
         Primitive resource = action.primitive().get();
         // The failures of a connection are cleared before it is started again.
         if (action.is(Task.CLEAR_FAILCOUNT) && resource.isConnection()) {
-            draft.order(side(action), side(resource, Task.START), OrderFlag.PLAIN);
+            draft.order(action, side(resource, Task.START), OrderFlag.PLAIN);
             return;
         }
         if (action.node().isEmpty() || !action.node().get().isPacemakerRemote()) return;
@@ -99,7 +94,7 @@ public final class RemoteNodeOrders {
         if (action.is(Task.START)) {
             for (Action stop : draft.all(resource, Task.STOP)) {
                 if (!stop.isOn(node))
-                    draft.order(side(connection, Task.START), side(stop), OrderFlag.PLAIN);
+                    draft.order(side(connection, Task.START), stop, OrderFlag.PLAIN);
             }
         }
         if (connection.launcher().isPresent())
@@ -115,7 +110,7 @@ public final class RemoteNodeOrders {
             case Task.START, Task.PROMOTE -> {
                 draft.order(
                         side(launcher, Task.START),
-                        side(action),
+                        action,
                         OrderFlag.PULLS_THEN,
                         OrderFlag.GATE,
                         OrderFlag.CLUSTER_MADE);
@@ -125,7 +120,7 @@ public final class RemoteNodeOrders {
                 // The recovery of the guest's VM ends everything inside it.
                 if (launcherFailed) return;
                 if (isClosedUnderContinuity(connection)) onDisconnectedGuest(action, connection);
-                else draft.order(side(action), side(connection, Task.STOP), OrderFlag.CLUSTER_MADE);
+                else draft.order(action, side(connection, Task.STOP), OrderFlag.CLUSTER_MADE);
             }
             case Task.CANCEL -> {} // to cancel a monitor on a guest node takes no new connection
             default -> {
@@ -223,7 +218,7 @@ public final class RemoteNodeOrders {
 
     private void afterConnection(Action action, Primitive connection, OrderFlag... more) {
         var flags = OrderFlags.of(OrderFlag.GATE, more).with(OrderFlag.CLUSTER_MADE);
-        draft.order(side(connection, Task.START), side(action), flags);
+        draft.order(side(connection, Task.START), action, flags);
     }
 
     /// Resources leave a remote node before its connection ends.
@@ -239,6 +234,6 @@ public final class RemoteNodeOrders {
     }
 
     private void beforeConnectionEnds(Action action, Primitive connection, OrderFlag flag) {
-        draft.order(side(action), side(connection, Task.STOP), flag, OrderFlag.CLUSTER_MADE);
+        draft.order(action, side(connection, Task.STOP), flag, OrderFlag.CLUSTER_MADE);
     }
 }

@@ -26,7 +26,8 @@ public final class Sheet {
     private Sheet(SmallCluster cluster) {
         this.cluster = Stages.place(cluster);
         this.draft =
-                new PlanDraft(this.cluster.inventory().all().size(), new Plain(), this::verdict);
+                new PlanDraft(
+                        this.cluster.inventory().all().size(), new Plain(), this::updateRunnable);
     }
 
     public static Sheet of(SmallCluster cluster) {
@@ -75,11 +76,8 @@ public final class Sheet {
         return draft.obtain(resource(resource), task, Optional.empty(), Necessity.OPTIONAL);
     }
 
-    private Readiness.Verdict verdict(Action action) {
-        boolean possible = action.node().isPresent() && !impossible.contains(action.key());
-        return possible
-                ? new Readiness.Verdict.Ready(false)
-                : new Readiness.Verdict.Blocked(Optional.empty());
+    private void updateRunnable(Action action) {
+        action.setRunnable(action.node().isPresent() && !impossible.contains(action.key()));
     }
 
     private final class Plain implements PlanDraft.Details {
