@@ -66,6 +66,29 @@ class OneVerdictTest {
         assertShown(metrics(), "systole_protected 1");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "kind='Optional', kind=\"Mandatory\"",
+        "score='0', score=\"INFINITY\"",
+        "symmetrical='false', kind=\"Mandatory\""
+    })
+    void aWeakOrderingThatHidesTheMandatoryOneIsChanged(String weakness, String fix)
+            throws IOException {
+        String mandatory = "<rsc_order id=\"erp-fs-then-erp\"";
+        Files.writeString(
+                saved(),
+                Files.readString(REPORTS.resolve("ordered-not-colocated.xml"))
+                        .replace(
+                                mandatory,
+                                "<rsc_order id='weak' first='erp-fs' then='erp' %s/>"
+                                                .formatted(weakness)
+                                        + mandatory));
+        assertShown(
+                audit(saved(), 11),
+                "cibadmin --modify --xml-text '<rsc_order id=\"weak\" %s symmetrical=\"true\"/>'"
+                        .formatted(fix));
+    }
+
     @Test
     void aWatchdogFencesOnTheConditionOfAQuorumDevice() {
         String text = audit(WATCHDOG, 11);

@@ -28,8 +28,19 @@ public sealed interface Ordering {
         /// Never at the same time.
         SERIALIZE,
         /// For two resources that must not share a node: one leaves the node before the other starts there.
-        LEAVE_BEFORE_COME
+        LEAVE_BEFORE_COME;
+
+        /// Whether the ordering is less than mandatory and symmetric. Of two orderings of the same actions Pacemaker uses only the
+        /// first, so a weak one can hide a mandatory one.
+        public boolean isWeak() {
+            return switch (this) {
+                case ONE_WAY, OPTIONAL, RESTARTING, RESTARTING_INVERSE -> true;
+                case MANDATORY, MANDATORY_INVERSE, SERIALIZE, LEAVE_BEFORE_COME -> false;
+            };
+        }
     }
+
+    Force force();
 
     /// A task of a resource, such as the start of db: one end of an ordering.
     record Event(Resource resource, TaskName task) {

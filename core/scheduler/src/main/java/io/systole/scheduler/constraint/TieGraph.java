@@ -45,12 +45,21 @@ final class TieGraph {
                         new Tie(
                                 id,
                                 first.resource(),
-                                force == Ordering.Force.MANDATORY
-                                        || force == Ordering.Force.MANDATORY_INVERSE,
+                                (force == Ordering.Force.MANDATORY
+                                                || force == Ordering.Force.MANDATORY_INVERSE)
+                                        && !isHidden(first, then.resource()),
                                 first.task().equals(Task.PROMOTE),
                                 onMove.apply(id, then.resource()) == OnMove.KEEP));
         configuredColocations.forEach(this::add);
         for (Resource it : inventory.all()) if (it instanceof Group group) add(group);
+    }
+
+    /// Whether an earlier, weak ordering of the same actions makes Pacemaker ignore a further one.
+    private boolean isHidden(Ordering.Event first, Resource then) {
+        for (Tie it : orderings.getOrDefault(then, List.of()))
+            if (it.target == first.resource() && it.isPromoted == first.task().equals(Task.PROMOTE))
+                return !it.isMandatory;
+        return false;
     }
 
     private static void add(Map<Resource, List<Tie>> ties, Resource from, Tie tie) {

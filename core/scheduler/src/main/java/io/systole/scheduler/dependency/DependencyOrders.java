@@ -12,6 +12,8 @@ import io.systole.scheduler.placement.InstanceHandover;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.planning.Planning;
+import java.util.ArrayList;
+import java.util.Comparator;
 
 /// Translates ordering constraints under the `continuity` policy, where a running resource depends only on the instances that
 /// it uses.
@@ -64,7 +66,9 @@ final class DependencyOrders {
 
     static void add(Planning planning) {
         var rules = new DependencyOrders(planning);
-        for (Ordering ordering : planning.constraints().orderings()) {
+        var weakLast = new ArrayList<>(planning.constraints().orderings());
+        weakLast.sort(Comparator.comparing(it -> it.force().isWeak()));
+        for (Ordering ordering : weakLast) {
             switch (ordering) {
                 case Ordering.Pair pair -> rules.add(pair);
                 case Ordering.AtLeast atLeast -> rules.minima.add(atLeast);

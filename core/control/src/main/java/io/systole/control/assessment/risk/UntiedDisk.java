@@ -147,8 +147,25 @@ record UntiedDisk(List<StorageUse> uses) implements Risk {
                 && uses.stream().allMatch(it -> plainOrdering(it, document).isPresent()))
             return remedies.afterPromotion(plainOrdering(use, document).orElseThrow());
         return use.lacks().stream()
-                .flatMap(
-                        it -> it == Lack.COLOCATION ? remedies.colocate(use) : remedies.order(use));
+                .flatMap(it ->
+                        it == Lack.COLOCATION
+                                ? remedies.colocate(use)
+                                : order(use, remedies, document));
+    }
+
+    /// Changes a weak ordering of the same actions, because Pacemaker would ignore a second one.
+    private static Stream<Remedy> order(StorageUse use, RemedyFactory remedies, Element document) {
+        String action = use.isPromoted() ? "promote" : "start";
+        return CibValues.entries(document, "constraints")
+                .filter(it ->
+                        it.attribute("first", "").equals(use.storage())
+                                && it.attribute("then", "").equals(use.user())
+                                && it.attribute("first-action", "start").equals(action)
+                                && it.attribute("then-action", action).equals("start")
+                                && !it.attribute("kind", "").equals("Serialize"))
+                .findFirst()
+                .map(remedies::makeMandatory)
+                .orElseGet(() -> remedies.order(use));
     }
 
     /// Returns the id of an ordering that names the two resources, or the user's group, directly.
