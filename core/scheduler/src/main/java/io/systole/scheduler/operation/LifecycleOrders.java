@@ -156,6 +156,10 @@ public final class LifecycleOrders {
                 || !situation.follows(Behavior.RESOLVE_STUCK_ACTIONS))
             for (Node node : active)
                 draft.order(side(resource, STOP), capacityFreed(node), CAPACITY);
+        // What a migration has left behind takes room, too.
+        if (situation.follows(Behavior.RESOLVE_STUCK_ACTIONS))
+            for (Node node : situation.of(resource).migrations().leftovers())
+                draft.order(side(resource, STOP), capacityFreed(node), CAPACITY);
         // The initial nodes are all those that the placement has considered for the resource.
         for (Node node : assignment.initialNodes(resource)) {
             // Create the pseudo-action even where nothing arrives: Pacemaker numbers one for each
