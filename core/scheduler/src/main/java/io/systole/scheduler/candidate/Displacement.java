@@ -47,8 +47,8 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
         for (Primitive resource : resources)
             all(resource, chosen, review).stream()
                     .min(
-                            MILDEST_FIRST.thenComparing(
-                                    it -> chosen.stream().anyMatch(other -> other.node == it.node)))
+                            MILDEST_FIRST.thenComparingLong(it ->
+                                    chosen.stream().filter(other -> other.node == it.node).count()))
                     .ifPresent(chosen::add);
         var displaced = chosen.stream().flatMap(it -> it.others.stream()).toList();
         Holds holds = review.holds();

@@ -57,7 +57,7 @@ record NodePreferences(
         NodeScores own = scoresOf(source, via);
         if (places.isUniquePerNode(via.attribute())) {
             for (Node node : own.nonZeroNodes())
-                if (placements.isUsable(node) && scores.has(node))
+                if (scores.has(node) && placements.isUsable(node))
                     found.add(new Preference(node, own.of(node)));
             for (Node node : placements.unusable())
                 if (scores.has(node)) found.add(new Preference(node, Score.MINUS_INFINITY));

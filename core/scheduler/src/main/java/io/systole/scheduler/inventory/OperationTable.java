@@ -27,14 +27,17 @@ import org.jspecify.annotations.Nullable;
 final class OperationTable {
     private record TaskAndInterval(TaskName task, Interval interval) {}
 
+    /// The part of an operation's options that is the same on all nodes.
+    private record Resolved(Optional<OperationDefinition> definition, Map<String, String> meta) {}
+
     private final ClusterOptions cluster;
     private final Parameters parameters;
     private final RuleContext context;
     private final List<NameValueBlock> defaults;
 
-    /// Caches the results of [#meta]. The instances of a clone share a definition, and so an entry.
-    private final IdentityHashMap<ResourceDefinition, Map<TaskAndInterval, Map<String, String>>>
-            tables = new IdentityHashMap<>();
+    /// The instances of a clone share a definition, and so an entry.
+    private final IdentityHashMap<ResourceDefinition, Map<TaskAndInterval, Resolved>> tables =
+            new IdentityHashMap<>();
 
     OperationTable(Cib cib, ClusterOptions cluster, Parameters parameters, RuleContext context) {
         this.cluster = cluster;
@@ -45,21 +48,25 @@ final class OperationTable {
 
     OperationOptions options(
             Resource resource, TaskName task, Interval interval, Optional<Node> node) {
-        var definition = definition(resource, task, interval);
-        var meta =
+        var resolved =
                 tables.computeIfAbsent(resource.definition(), _ -> new HashMap<>())
                         .computeIfAbsent(
                                 new TaskAndInterval(task, interval),
-                                _ ->
-                                        Collections.unmodifiableMap(
-                                                meta(resource, definition, task, interval)));
+                                _ -> resolve(resource, task, interval));
         return new OperationOptions(
                 resource,
                 task,
                 interval,
-                withFenceDeviceTimeout(meta, resource, task, interval, node),
-                ownParameters(definition, node),
+                withFenceDeviceTimeout(resolved.meta(), resource, task, interval, node),
+                ownParameters(resolved.definition(), node),
                 cluster.fencingEnabled());
+    }
+
+    private Resolved resolve(Resource resource, TaskName task, Interval interval) {
+        var definition = definition(resource, task, interval);
+        return new Resolved(
+                definition,
+                Collections.unmodifiableMap(meta(resource, definition, task, interval)));
     }
 
     /// A notification without its own `op` uses the one named `notify`.

@@ -79,7 +79,8 @@ public record ColocatedMigrations(PlanDraft draft, Situation situation, Needs ne
     }
 
     private Optional<Action> actionOn(Node node, Primitive resource, Task task) {
-        return draft.actionsOn(resource, task, node).stream().findFirst();
+        var actions = draft.actionsOn(resource, task, node);
+        return actions.isEmpty() ? Optional.empty() : Optional.of(actions.getFirst());
     }
 
     private void relate(

@@ -72,6 +72,7 @@ public sealed interface Change {
     /// Sets attributes of a constraint.
     record ConstraintEdit(String id, SortedMap<String, String> attributes) implements Change {}
 
+    /// Adds a constraint, or replaces the one with its id.
     record NewConstraint(Element element) implements Change {}
 
     /// Adds a location constraint, or replaces the one with the same id.

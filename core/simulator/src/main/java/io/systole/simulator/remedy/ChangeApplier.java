@@ -61,7 +61,12 @@ final class ChangeApplier {
             case Change.ConstraintEdit(var id, var attributes) ->
                     constraint(root, id, it -> with(it, attributes));
             case Change.NewConstraint(var element) ->
-                    section(root, "constraints", all -> all.adding(element));
+                    section(
+                            root,
+                            "constraints",
+                            all ->
+                                    TreeEdit.without(all, it -> it.id().equals(element.id()))
+                                            .adding(element));
             // The real capacities are unknown, so the simulation assumes that they are enough.
             case Change.AmpleCapacity(var nodes, var names) -> {
                 Element changed = root;

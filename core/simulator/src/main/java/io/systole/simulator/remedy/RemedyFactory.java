@@ -212,6 +212,20 @@ public final class RemedyFactory {
                 Map.of("first-action", "promote", "then-action", "start"));
     }
 
+    /// Makes an ordering mandatory and symmetrical. The schema allows either `score` or `kind`.
+    public Stream<Remedy> makeMandatory(Element ordering) {
+        boolean hasScore = ordering.attribute("score").isPresent();
+        String name = hasScore ? "score" : "kind";
+        String value = hasScore ? "INFINITY" : "Mandatory";
+        var attributes = new TreeMap<>(Map.of(name, value, "symmetrical", "true"));
+        return of(
+                "make the ordering '%s' mandatory and symmetrical".formatted(ordering.id()),
+                Harm.SETTING,
+                Commands.of("cibadmin --modify --xml-text {0}")
+                        .with(xml(ordering, text(attributes))),
+                new Change.NewConstraint(ordering.with(name, value).with("symmetrical", "true")));
+    }
+
     private Stream<Remedy> edit(String id, String summary, Map<String, String> attributes) {
         var sorted = new TreeMap<>(attributes);
         Element constraint = configured.constraint(id).orElse(null);

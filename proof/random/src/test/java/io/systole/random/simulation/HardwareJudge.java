@@ -59,11 +59,12 @@ final class HardwareJudge {
 
     /// Compares the plan with one that ignores the measurements.
     void checkStarts(Schedule plan) {
+        List<String> ours = startedBy(plan.graph());
         if (!hardware.isMeasured()
                 || layout.machines().stream()
-                        .noneMatch(it -> cluster.running().hosts(it).isEmpty())) return;
+                        .filter(it -> cluster.running().hosts(it).isEmpty())
+                        .allMatch(ours::contains)) return;
         Schedule.Input input = plan.input();
-        List<String> ours = startedBy(plan.graph());
         List<String> others =
                 startedBy(
                         Scheduler.scheduleLive(
