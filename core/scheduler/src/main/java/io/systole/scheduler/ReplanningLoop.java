@@ -130,12 +130,12 @@ final class ReplanningLoop {
         return best;
     }
 
-    /// Returns the instances that had to stop for a shutdown anyway, so that their new interruption is no cost of the holds.
+    /// Returns the instances that had to stop for a drain or a shutdown anyway, so that their new interruption is no cost of the holds.
     private static List<Primitive> leavingInstances(ImpactAnalysis before, ImpactAnalysis after) {
         return after.interruptions().stream()
                 .filter(it ->
                         it.justification() == Justification.CONSENTED
-                                && after.situation().of(it.from()).shuttingDown())
+                                && after.situation().of(it.from()).isDrained())
                 .map(Interruption::resource)
                 .filter(it -> !it.isUnique() && !before.interrupts(it))
                 .toList();
