@@ -122,13 +122,7 @@ public record AdvisedShell(Element cib, Policy policy) {
                 it -> it.is(update.name()) && it.id().equals(update.id()),
                 old -> {
                     Element changed = old;
-                    for (String name :
-                            List.of(
-                                    "kind",
-                                    "score",
-                                    "with-rsc-role",
-                                    "first-action",
-                                    "then-action"))
+                    for (String name : update.attributes().keySet())
                         if (update.attribute(name).isPresent())
                             changed = changed.with(name, update.attribute(name, ""));
                     return changed;
