@@ -123,7 +123,7 @@ public record AdvisedShell(Element cib, Policy policy) {
                 old -> {
                     Element changed = old;
                     for (String name : update.attributes().keySet())
-                        if (update.attribute(name).isPresent())
+                        
                             changed = changed.with(name, update.attribute(name, ""));
                     return changed;
                 });
