@@ -123,8 +123,7 @@ public record AdvisedShell(Element cib, Policy policy) {
                 old -> {
                     Element changed = old;
                     for (String name : update.attributes().keySet())
-                        
-                            changed = changed.with(name, update.attribute(name, ""));
+                        changed = changed.with(name, update.attribute(name, ""));
                     return changed;
                 });
     }

@@ -4,6 +4,7 @@ import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -183,7 +184,8 @@ public final class StorageTies {
     /// Passes on the constraints that are missing.
     void supply(Consumer<Ordering> orderings, Consumer<Colocation> colocations) {
         var supplied = new HashSet<List<Resource>>();
-        for (Use it : uses) {
+        for (Use use : uses) {
+            Use it = remainderOf(use);
             boolean isOrdered = isOrdered(it);
             boolean isColocated = isColocated(it);
             if ((isOrdered && isColocated) || isContradicted(it) || runsWithout(it)) continue;
@@ -224,6 +226,19 @@ public final class StorageTies {
                                 binds && user.options().critical(),
                                 /* explicit= */ true));
         }
+    }
+
+    /// Returns the use, or that of the layer below in the group if the user runs without the storage itself. A guest keeps a volume open
+    /// after its mount has gone.
+    private Use remainderOf(Use it) {
+        if (it.isPresumed() || !(it.storage.top() instanceof Group group) || !runsWithout(it))
+            return it;
+        return group.members().subList(0, group.members().indexOf(it.storage)).reversed().stream()
+                .filter(layer -> layer.agent().isStorage())
+                .map(layer -> new Use(it.user, layer, it.evidence))
+                .filter(lower -> !runsWithout(lower))
+                .findFirst()
+                .orElse(it);
     }
 
     private boolean binds(Use it) {

@@ -34,21 +34,28 @@ record RecoveryOrders(Planning planning, ActionInputs inputs) {
     }
 
     /// Another constraint between the two may have made the relation: a mandatory ordering, or a negative colocation.
-private static boolean isLoose(Resource first, Force force, Relation relation) {
+    private static boolean isLoose(Resource first, Force force, Relation relation) {
         return (force == Force.OPTIONAL || force == Force.SERIALIZE)
-                && !relation.has(OrderFlag.GATE) && !relation.has(OrderFlag.ONE_WAY) && !relation.other().takesDown()
+                && !relation.has(OrderFlag.GATE)
+                && !relation.has(OrderFlag.ONE_WAY)
+                && !relation.other().takesDown()
                 && first.primitives().stream().noneMatch(it -> it.agent().isStorage());
     }
 
     private boolean awaitsPromotion(Action start, Clone clone) {
-return planning.constraints().orderings().stream().anyMatch(it -> it instanceof Ordering.Pair pair && pair.first().equals(new Ordering.Event(clone, Task.PROMOTE)) && start.isOf(pair.then().resource()::includes));
-}
+        return planning.constraints().orderings().stream()
+                .anyMatch(it ->
+                        it instanceof Ordering.Pair pair
+                                && pair.first().equals(new Ordering.Event(clone, Task.PROMOTE))
+                                && start.isOf(pair.then().resource()::includes));
+    }
 
-/// Orders the start after the instance on its node instead, if there is a complete one.
+    /// Orders the start after the instance on its node instead, if there is a complete one.
     private boolean awaitsLocalInstance(Ordering.Event first, Action start, Relation relation) {
         if (!(first.resource() instanceof Clone clone)
                 || !first.task().equals(Task.START)
-                || start.primitive().isEmpty() || awaitsPromotion(start, clone)
+                || start.primitive().isEmpty()
+                || awaitsPromotion(start, clone)
                 || relation.other().node().equals(start.node())) return false;
         for (Resource instance : clone.children())
             if (instance.primitives().stream()
