@@ -93,7 +93,7 @@ final class ReplanningLoop {
         Result best = cheapestFrom(standing);
         if (policy.has(Behavior.TRY_TARGETS_IN_TURN)) best = withTargetsInTurn(best);
         if (policy.has(Behavior.RECOVER_BEFORE_MIGRATING))
-            best = withRecoveriesFirst(best, standing);
+            best = withRecoveriesFirst(withoutDeferredMigrations(best), standing);
         best = withMigrationsHeld(best, AwaitedJobs::holds, /* mayDelayShutdown= */ true);
         return withMigrationsHeld(best, it -> it.memory().holds(), /* mayDelayShutdown= */ false);
     }
@@ -227,7 +227,15 @@ final class ReplanningLoop {
         return best;
     }
 
-    /// Returns a plan without the voluntary migrations in two cases: a VM that is down can then start, or urgent work is done
+    /// Holds the VMs whose migrations have to wait anyway, if a resource that is down can then start.
+private Result withoutDeferredMigrations(Result best) {
+CandidatePlan plan = best.plan();
+if (plan.feasible() == plan.analysis()) return best;
+return new PostponedMigrations(plan.analysis(), plan.urgent()).forDeferredStart(plan.feasible())
+.map(holds -> planCandidate(holdPlanner.withCompanions(plan.holds(), holds))).map(best::orCheaper).orElse(best);
+}
+
+/// Returns a plan without the voluntary migrations in two cases: a VM that is down can then start, or urgent work is done
     /// sooner at no higher cost.
     private Result withRecoveriesFirst(Result best, Holds standing) {
         CandidatePlan plan = best.plan();
