@@ -228,14 +228,17 @@ final class ReplanningLoop {
     }
 
     /// Holds the VMs whose migrations have to wait anyway, if a resource that is down can then start.
-private Result withoutDeferredMigrations(Result best) {
-CandidatePlan plan = best.plan();
-if (plan.feasible() == plan.analysis()) return best;
-return new PostponedMigrations(plan.analysis(), plan.urgent()).forDeferredStart(plan.feasible())
-.map(holds -> planCandidate(holdPlanner.withCompanions(plan.holds(), holds))).map(best::orCheaper).orElse(best);
-}
+    private Result withoutDeferredMigrations(Result best) {
+        CandidatePlan plan = best.plan();
+        if (plan.feasible() == plan.analysis()) return best;
+        return new PostponedMigrations(plan.analysis(), plan.urgent())
+                .forDeferredStart(plan.feasible())
+                .map(holds -> planCandidate(holdPlanner.withCompanions(plan.holds(), holds)))
+                .map(best::orCheaper)
+                .orElse(best);
+    }
 
-/// Returns a plan without the voluntary migrations in two cases: a VM that is down can then start, or urgent work is done
+    /// Returns a plan without the voluntary migrations in two cases: a VM that is down can then start, or urgent work is done
     /// sooner at no higher cost.
     private Result withRecoveriesFirst(Result best, Holds standing) {
         CandidatePlan plan = best.plan();

@@ -95,17 +95,28 @@ public final class PostponedMigrations {
     }
 
     /// Returns holds for the migrations that can't begin in this transition, if the start of a resource that is down is left out with them.
-///
-/// @param feasible the part of the plan that can begin
-public Optional<List<Hold>> forDeferredStart(ImpactAnalysis feasible) {
-var deferred = migrating.stream().filter(vm -> !feasible.plans(vm, it -> it.is(Task.MIGRATE_TO))).toList();
-if (deferred.isEmpty()) return Optional.empty();
-return situation.primitives().stream()
-.filter(it -> it.isUnique() && !situation.isServing(it) && analysis.starts(it) && !feasible.starts(it))
-.findFirst().map(down -> holds(deferred.stream(), _ -> Optional.of(new UrgentWork.Recovery(down.baseId()))));
-}
+    ///
+    /// @param feasible the part of the plan that can begin
+    public Optional<List<Hold>> forDeferredStart(ImpactAnalysis feasible) {
+        var deferred =
+                migrating.stream()
+                        .filter(vm -> !feasible.plans(vm, it -> it.is(Task.MIGRATE_TO)))
+                        .toList();
+        if (deferred.isEmpty()) return Optional.empty();
+        return situation.primitives().stream()
+                .filter(it ->
+                        it.isUnique()
+                                && !situation.isServing(it)
+                                && analysis.starts(it)
+                                && !feasible.starts(it))
+                .findFirst()
+                .map(down ->
+                        holds(
+                                deferred.stream(),
+                                _ -> Optional.of(new UrgentWork.Recovery(down.baseId()))));
+    }
 
-/// Whether even the migrations off a node that shuts down are postponed. They wait only for repeated monitors, which take
+    /// Whether even the migrations off a node that shuts down are postponed. They wait only for repeated monitors, which take
     /// seconds.
     public boolean delaysShutdown() {
         var others =
