@@ -15,6 +15,7 @@ public enum Promise {
     STORAGE_AWAITED("nothing is stopped while storage answers on no host"),
     FITS_DECLARED("nothing starts or arrives on a host whose capacity is really used up"),
     FITS_MEASURED("no migration overfills a host's memory if it could wait, or go elsewhere"),
+    STARTS_DESPITE_MEASURED("no VM stays down for measured memory"),
     DEPENDANT_RESTARTS("a dependant boots after its dependency"),
     CRASH_NOTICED("a crashed guest is noticed within seconds"),
     TIMELY_RECOVERY("migrations delay a recovery by a minute at most"),

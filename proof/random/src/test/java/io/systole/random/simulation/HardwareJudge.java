@@ -12,6 +12,8 @@ import io.systole.random.promise.Exemption;
 import io.systole.random.promise.Promise;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.status.InterpretedStatus;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
@@ -72,12 +74,21 @@ final class HardwareJudge {
                                         input.now(),
                                         input.policy().without(Behavior.COUNT_MEASURED_MEMORY))
                                 .graph());
-        for (String vm : others)
-            if (layout.machines().contains(vm)
-                    && !ours.contains(vm)
-                    && cluster.running().hosts(vm).isEmpty()
-                    && others.containsAll(ours))
-                broken.accept(vm + " stays down for a measured limit");
+        for (String vm : layout.machines())
+            if (!ours.contains(vm) && cluster.running().hosts(vm).isEmpty())
+                health.tally
+                        .judge(
+                                Promise.STARTS_DESPITE_MEASURED,
+                                !others.contains(vm) || !others.containsAll(ours))
+                        .unless(Exemption.UNNOTICED_CRASH, () -> seemsToRun(vm, input))
+                        .orElse(() -> broken.accept(vm + " stays down for a measured limit"));
+    }
+
+    private static boolean seemsToRun(String vm, Schedule.Input input) {
+        var situation =
+                InterpretedStatus.read(Inventory.expand(input.cib(), input.now(), input.policy()));
+        return situation.primitives().stream()
+                .anyMatch(it -> it.id().equals(vm) && situation.isServing(it));
     }
 
     private List<String> startedBy(TransitionGraph graph) {
