@@ -90,7 +90,7 @@ final class ReplanningLoop {
     /// Plans all candidates, and returns the best one after the final changes.
     Result cheapest() {
         Holds standing = holdPlanner.standingHolds();
-        Result best = cheapestFrom(standing);
+        Result best = withFreeRoomUsed(cheapestFrom(standing));
         if (policy.has(Behavior.TRY_TARGETS_IN_TURN)) best = withTargetsInTurn(best);
         if (policy.has(Behavior.RECOVER_BEFORE_MIGRATING))
             best = withRecoveriesFirst(withoutDeferredMigrations(best), standing);
@@ -98,7 +98,18 @@ final class ReplanningLoop {
         return withMigrationsHeld(best, it -> it.memory().holds(), /* mayDelayShutdown= */ false);
     }
 
-    /// Holds the VMs that should not migrate, as during a backup or for lack of memory: all at once, or else one by one. A hold must not
+    /// Releases the VMs that lacked room only for moves that the best plan does not make, if one of them can then leave.
+private Result withFreeRoomUsed(Result best) {
+CandidatePlan plan = best.plan();
+if (plan.holds().all().isEmpty()) return best;
+List<Primitive> vms = RoomCandidates.heldDespiteRoom(review(best));
+if (vms.isEmpty()) return best;
+Result released = planCandidate(plan.holdsWithAllPlaces().without(vms));
+return released.plan().feasible().migrating().stream().anyMatch(vms::contains)
+&& released.plan().cost().isNoHigherThan(plan.cost(), /* mayDelayShutdown= */ false) ? released : best;
+}
+
+/// Holds the VMs that should not migrate, as during a backup or for lack of memory: all at once, or else one by one. A hold must not
     /// stop anything, or delay urgent work other than a shutdown. The recursion ends because each call holds another VM.
     private Result withMigrationsHeld(
             Result best, Function<ImpactAnalysis, List<Hold>> wanted, boolean mayDelayShutdown) {

@@ -1,5 +1,7 @@
 package io.systole.scheduler.candidate;
 
+import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.Hold;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.hold.RoomByMigration;
@@ -118,7 +120,14 @@ public final class RoomCandidates {
                                 up -> up.noneMatch(it -> situation.of(it).role() == Role.PROMOTED));
     }
 
-    /// Returns the present holds, plus bans for the resources that were given room although they can't start.
+    /// Returns the VMs that are held for lack of room, although later holds have left some free.
+public static List<Primitive> heldDespiteRoom(PlanReview review) {
+var nodes = new AvailableNodes(review);
+return review.holds().inPlace().stream().filter(it -> it.reason() instanceof HoldReason.LacksRoom && it.resource().isMigratable()).map(Hold::resource)
+.filter(vm -> review.situation().nodes().stream().anyMatch(it -> nodes.isSuitable(vm, it) && nodes.hasRoom(vm, it))).toList();
+}
+
+/// Returns the present holds, plus bans for the resources that were given room although they can't start.
     public static Holds withUnusedRoomFreed(PlanReview review) {
         var analysis = review.analysis();
         if (awaitsProbes(analysis)) return analysis.assignment().holds();

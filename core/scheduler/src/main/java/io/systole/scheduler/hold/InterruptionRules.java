@@ -1,9 +1,6 @@
 package io.systole.scheduler.hold;
 
 import io.systole.scheduler.outage.Interruption;
-import io.systole.scheduler.placement.FixedPlacement;
-import io.systole.scheduler.placement.Hold;
-import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.replanning.AvailableNodes;
 import io.systole.scheduler.replanning.PlanRestrictions;
 import io.systole.scheduler.replanning.PlanReview;
@@ -28,27 +25,7 @@ final class InterruptionRules {
                         placements.addAll(restrictions.fixedPlacements());
                         bans.addAll(restrictions.bans());
                     });
-        // Whether a VM lacks room shows only once the moves that won't happen have given theirs
-        // back. That is
-        // awaited only once, or each VM that can't move would take a round.
-        if (review.holds().all().stream().noneMatch(InterruptionRules::sparesOutage)
-                && placements.stream().anyMatch(it -> givesRoomBack(it, review)))
-            placements.removeIf(InterruptionRules::isForLackOfRoom);
         return new PlanRestrictions(placements, bans);
-    }
-
-    private static boolean isForLackOfRoom(FixedPlacement it) {
-        return it instanceof Hold hold && hold.reason() instanceof HoldReason.LacksRoom;
-    }
-
-    private static boolean sparesOutage(FixedPlacement it) {
-        return it instanceof Hold hold && hold.reason() instanceof HoldReason.Spares;
-    }
-
-    private static boolean givesRoomBack(FixedPlacement it, PlanReview review) {
-        return sparesOutage(it)
-                && review.holds().holdOf(it.resource()).isEmpty()
-                && review.assignment().isOn(it.resource(), node -> node != it.node());
     }
 
     /// Returns the rules in the order in which they are tried.
