@@ -99,17 +99,21 @@ final class ReplanningLoop {
     }
 
     /// Releases the VMs that lacked room only for moves that the best plan does not make, if one of them can then leave.
-private Result withFreeRoomUsed(Result best) {
-CandidatePlan plan = best.plan();
-if (plan.holds().all().isEmpty()) return best;
-List<Primitive> vms = RoomCandidates.heldDespiteRoom(review(best));
-if (vms.isEmpty()) return best;
-Result released = planCandidate(plan.holdsWithAllPlaces().without(vms));
-return released.plan().feasible().migrating().stream().anyMatch(vms::contains)
-&& released.plan().cost().isNoHigherThan(plan.cost(), /* mayDelayShutdown= */ false) ? released : best;
-}
+    private Result withFreeRoomUsed(Result best) {
+        CandidatePlan plan = best.plan();
+        if (plan.holds().all().isEmpty()) return best;
+        List<Primitive> vms = RoomCandidates.heldDespiteRoom(review(best));
+        if (vms.isEmpty()) return best;
+        Result released = planCandidate(plan.holdsWithAllPlaces().without(vms));
+        return released.plan().feasible().migrating().stream().anyMatch(vms::contains)
+                        && released.plan()
+                                .cost()
+                                .isNoHigherThan(plan.cost(), /* mayDelayShutdown= */ false)
+                ? released
+                : best;
+    }
 
-/// Holds the VMs that should not migrate, as during a backup or for lack of memory: all at once, or else one by one. A hold must not
+    /// Holds the VMs that should not migrate, as during a backup or for lack of memory: all at once, or else one by one. A hold must not
     /// stop anything, or delay urgent work other than a shutdown. The recursion ends because each call holds another VM.
     private Result withMigrationsHeld(
             Result best, Function<ImpactAnalysis, List<Hold>> wanted, boolean mayDelayShutdown) {

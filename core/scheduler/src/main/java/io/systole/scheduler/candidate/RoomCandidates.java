@@ -1,7 +1,5 @@
 package io.systole.scheduler.candidate;
 
-import io.systole.scheduler.placement.HoldReason;
-import io.systole.scheduler.placement.Hold;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.hold.RoomByMigration;
@@ -12,6 +10,8 @@ import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.FixedPlacement;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.replanning.AvailableNodes;
 import io.systole.scheduler.replanning.PlanReview;
@@ -121,13 +121,19 @@ public final class RoomCandidates {
     }
 
     /// Returns the VMs that are held for lack of room, although later holds have left some free.
-public static List<Primitive> heldDespiteRoom(PlanReview review) {
-var nodes = new AvailableNodes(review);
-return review.holds().inPlace().stream().filter(it -> it.reason() instanceof HoldReason.LacksRoom && it.resource().isMigratable()).map(Hold::resource)
-.filter(vm -> review.situation().nodes().stream().anyMatch(it -> nodes.isSuitable(vm, it) && nodes.hasRoom(vm, it))).toList();
-}
+    public static List<Primitive> heldDespiteRoom(PlanReview review) {
+        var nodes = new AvailableNodes(review);
+        return review.holds().inPlace().stream()
+                .filter(it ->
+                        it.reason() instanceof HoldReason.LacksRoom && it.resource().isMigratable())
+                .map(Hold::resource)
+                .filter(vm ->
+                        review.situation().nodes().stream()
+                                .anyMatch(it -> nodes.isSuitable(vm, it) && nodes.hasRoom(vm, it)))
+                .toList();
+    }
 
-/// Returns the present holds, plus bans for the resources that were given room although they can't start.
+    /// Returns the present holds, plus bans for the resources that were given room although they can't start.
     public static Holds withUnusedRoomFreed(PlanReview review) {
         var analysis = review.analysis();
         if (awaitsProbes(analysis)) return analysis.assignment().holds();

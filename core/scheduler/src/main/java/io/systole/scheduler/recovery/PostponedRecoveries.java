@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 ///   the next transition, in which web can leave or stop first.
 /// - web's migration is unfinished, and db would restart on any node, because db's definition has changed or db is active twice.
 /// - The cluster manages web but can't stop it now: web's location is in doubt, or a dependant of web is blocked.
-/// - web is an unmanaged VM, and db is healthy storage beneath it, which would restart because a lower layer has failed.
+/// - web is an unmanaged VM, and db is healthy storage beneath it, which would restart because a lower layer has failed. web may still
+///   write although its monitor fails.
 public final class PostponedRecoveries {
     private PostponedRecoveries() {}
 
@@ -68,7 +69,7 @@ public final class PostponedRecoveries {
                                 && !candidate.isOf(running::mustStop)) postponed.add(candidate);
                 });
         for (Primitive vm : situation.primitives())
-            if (vm.isVm() && !situation.of(vm).managed() && situation.isServing(vm))
+            if (vm.isVm() && !situation.of(vm).managed() && situation.of(vm).isActive())
                 for (PlannedAction candidate : plan.chosen())
                     if (takesDownDependency(candidate, vm, needs)
                             && takesHealthyStorage(candidate, vm, running))
