@@ -1,6 +1,7 @@
 package io.systole.scheduler;
 
 import io.systole.model.Behavior;
+import io.systole.model.Task;
 import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -10,6 +11,7 @@ import io.systole.scheduler.outage.PlanFaults;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.recovery.AwaitedStorage;
 import io.systole.scheduler.recovery.Deferral;
 import io.systole.scheduler.recovery.PostponedRecoveries;
@@ -17,6 +19,8 @@ import io.systole.scheduler.recovery.UrgentActions;
 import io.systole.scheduler.verification.PlanVerifier;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The plan that one scheduling round has produced, with the cost by which [ReplanningLoop] compares it to others.
@@ -76,13 +80,29 @@ final class CandidatePlan {
     /// stops and demotions that must wait for a later transition, because a dependant can't stop or leave now. These
     /// include restarts for a changed definition. Arrivals wait, too, if a probe may find their room taken.
     private ImpactAnalysis withoutStuckActions() {
-        var situation = analysis.situation();
-        if (!situation.follows(Behavior.RESOLVE_STUCK_ACTIONS)) return analysis;
-        var omitted = new LinkedHashSet<>(analysis.stuckActions());
-        omitted.addAll(AwaitedStorage.of(situation, analysis.constraints().all(), analysis.plan()));
-        omitted.addAll(PostponedRecoveries.of(analysis));
+        if (!analysis.situation().follows(Behavior.RESOLVE_STUCK_ACTIONS)) return analysis;
+        Set<PlannedAction> omitted = blockedActions();
         omitted.addAll(analysis.arrivalsInProbedRoom());
         return omitted.isEmpty() ? analysis : analysis.without(Deferral.of(omitted, analysis));
+    }
+
+    private Set<PlannedAction> blockedActions() {
+        var blocked = new LinkedHashSet<>(analysis.stuckActions());
+        blocked.addAll(
+                AwaitedStorage.of(
+                        analysis.situation(), analysis.constraints().all(), analysis.plan()));
+        blocked.addAll(PostponedRecoveries.of(analysis));
+        return blocked;
+    }
+
+    /// Returns the resources whose start waits for nothing but the answer of a probe.
+    private List<Primitive> awaitingProbes() {
+        var waiting = new LinkedHashSet<>(Deferral.of(analysis.arrivalsInProbedRoom(), analysis));
+        if (!waiting.isEmpty()) waiting.removeAll(Deferral.of(blockedActions(), analysis));
+        return waiting.stream()
+                .filter(it -> it.performs(Task.START))
+                .flatMap(it -> it.primitive().stream())
+                .toList();
     }
 
     /// Returns the plan's urgent actions, such as fencing and recoveries, which voluntary migrations should not delay.
@@ -101,7 +121,7 @@ final class CandidatePlan {
     }
 
     PlanCost cost() {
-        if (cost == null) cost = new PlanCost(feasible(), this::faults);
+        if (cost == null) cost = new PlanCost(feasible(), awaitingProbes(), this::faults);
         return cost;
     }
 

@@ -3,10 +3,8 @@ package io.systole.scheduler.outage;
 import io.systole.model.Role;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.need.ServingInstances;
-import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -31,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class PlanCost {
     /// The kinds of loss, the least severe first.
     private enum Harm {
+        /// A start waits for the answer of a probe. That is no reason to interrupt anything.
+        START_WAITS,
         /// A resource restarts because its dependency boots. That is no reason to leave the dependency down.
         FOLLOWS_BOOT,
         SERVICE_RESTARTS,
@@ -66,8 +66,9 @@ public final class PlanCost {
     private @Nullable PlanFaults faults;
 
     /// @param analysis the analysis of the actions that can begin
+    /// @param waiting  the resources whose start is not among these only because it waits for a probe
     /// @param faults   called only in a comparison, which most decisions don't need
-    public PlanCost(ImpactAnalysis analysis, Supplier<PlanFaults> faults) {
+    public PlanCost(ImpactAnalysis analysis, List<Primitive> waiting, Supplier<PlanFaults> faults) {
         var found = new ArrayList<Loss>();
         var stopped = new HashSet<Primitive>();
         for (Interruption it : analysis.interruptions())
@@ -75,12 +76,7 @@ public final class PlanCost {
                 found.add(lossOf(it, analysis));
         for (Primitive it : analysis.situation().primitives())
             if (staysDown(it, analysis) && !stopped.contains(it))
-                found.add(
-                        new Loss(
-                                it,
-                                countsAsVm(it) ? Harm.VM_STAYS_DOWN : Harm.SERVICE_STAYS_DOWN,
-                                /* isAvoidable= */ lacksPlace(it, analysis),
-                                /* outweighsDrain= */ countsAsVm(it)));
+                found.add(lossOfDown(it, waiting.contains(it), analysis));
         this.losses = found.stream().sorted(Loss.BY_WEIGHT.reversed()).toArray(Loss[]::new);
         this.faultCounter = faults;
     }
@@ -97,6 +93,16 @@ public final class PlanCost {
                         .filter(it -> !resources.contains(it.resource()))
                         .toArray(Loss[]::new),
                 this::faults);
+    }
+
+    private static Loss lossOfDown(Primitive resource, boolean waits, ImpactAnalysis analysis) {
+        boolean isVm = countsAsVm(resource);
+        Harm lasting = isVm ? Harm.VM_STAYS_DOWN : Harm.SERVICE_STAYS_DOWN;
+        return new Loss(
+                resource,
+                waits ? Harm.START_WAITS : lasting,
+                /* isAvoidable= */ lacksPlace(resource, analysis),
+                /* outweighsDrain= */ isVm && !waits);
     }
 
     /// Whether the resource has no node, or depends on a clone of which no instance may have found room.
@@ -204,14 +210,8 @@ public final class PlanCost {
                 && !resource.isFenceDevice()
                 && !resource.isRemoved()
                 && resource.targetRole() != Role.STOPPED
-                && !mayBeDownForDrain(resource, analysis.situation())
+                && !analysis.situation().mayBeDownForDrain(resource)
                 && !analysis.starts(resource);
-    }
-
-    /// Whether the resource may be down on purpose: it has `on-drain=stop`, and some node is in standby.
-    private static boolean mayBeDownForDrain(Primitive resource, Situation situation) {
-        return resource.onDrain() == OnDrain.STOP
-                && situation.nodes().stream().anyMatch(it -> situation.of(it).standby());
     }
 
     /// Returns the resources that this plan interrupts or leaves down, but that another placement might spare. The greatest loss

@@ -13,6 +13,7 @@ import io.systole.scheduler.inventory.ClusterOptions;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.RunningReport;
@@ -202,6 +203,12 @@ public interface Situation {
     /// Whether the resource is down, or will be unless it leaves a node that shuts down.
     default boolean isDownOrLosesNode(Primitive resource) {
         return !isServing(resource) || isOnLeavingNode(resource);
+    }
+
+    /// Whether the resource may be down on purpose: it has `on-drain=stop`, and some node is in standby.
+    default boolean mayBeDownForDrain(Primitive resource) {
+        return resource.onDrain() == OnDrain.STOP
+                && nodes().stream().anyMatch(it -> of(it).standby());
     }
 
     /// Whether the resource is active on a node that shuts down, where a hold does not last.
