@@ -108,6 +108,7 @@ public final class UrgentActions {
                                 && situation.of(it).managed()
                                 && it.targetRole() != Role.STOPPED
                                 && !situation.isServing(it)
+                                && !situation.mayBeDownForDrain(it)
                                 && planned.assignment().node(it).isEmpty());
     }
 
