@@ -262,6 +262,7 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
                     && !displaced.contains(it))
                 review.assignment()
                         .node(it)
+                        .filter(place -> place == node || !isFurtherInstance(it, review))
                         .ifPresent(place -> moves.add(new DirectedMove(it, place, purpose)));
         return holds.without(others)
                 .withoutBans(it ->
@@ -269,5 +270,13 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
                                 && (it.resource() == resource
                                         || neededBy(it.resource(), review).contains(resource)))
                 .with(moves);
+    }
+
+    /// Whether the resource is a new instance of a clone that is up. Its room may have to be made by a migration.
+    private static boolean isFurtherInstance(Primitive resource, PlanReview review) {
+        return !resource.isUnique()
+                && !review.situation().isServing(resource)
+                && ServingInstances.interchangeableWith(resource).stream()
+                        .anyMatch(review.situation()::isServing);
     }
 }
