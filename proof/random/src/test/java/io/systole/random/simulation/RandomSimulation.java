@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /// Draws the life of one cluster from one seed: changes by the operator, crashes, lost hosts, and agents that fail, hang or lie.
@@ -104,7 +105,9 @@ final class RandomSimulation {
 
     RandomSimulation(long seed) {
         agentFaults = AgentFaults.of(seed);
-        random = new Random(seed);
+        // The first number of a `Random` hardly differs for neighbouring seeds, and it decides on
+        // fencing.
+        random = new Random(new SplittableRandom(seed).nextLong());
         samples = new Random(seed);
         joins = new Random(~seed);
         verdicts = new Random(seed + 5);
