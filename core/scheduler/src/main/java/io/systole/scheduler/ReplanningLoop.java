@@ -25,7 +25,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Plans repeatedly under the policy `continuity` to avoid outages, and picks the candidate plan with the lowest [PlanCost]. On a
@@ -65,7 +64,7 @@ final class ReplanningLoop {
     private final Policy policy;
     private final HoldPlanner holdPlanner;
     private final Function<Holds, CandidatePlan> planning;
-    private final Supplier<Assignment> pacemakersPlacement;
+    private final Function<Policy, Assignment> pacemakersPlacement;
 
     /// @param isCutShort the limit of rounds was reached while the last round still found something to hold
     record Result(CandidatePlan plan, boolean isCutShort) {
@@ -75,12 +74,12 @@ final class ReplanningLoop {
     }
 
     /// @param planning makes one plan under the given holds
-    /// @param pacemakersPlacement computes the placement under the policy `pacemaker`; called only when needed
+    /// @param pacemakersPlacement computes the placement under the policy `pacemaker`, with the constraints of the given one
     ReplanningLoop(
             Policy policy,
             HoldPlanner holdPlanner,
             Function<Holds, CandidatePlan> planning,
-            Supplier<Assignment> pacemakersPlacement) {
+            Function<Policy, Assignment> pacemakersPlacement) {
         this.holdPlanner = holdPlanner;
         this.policy = policy;
         this.planning = planning;
@@ -168,7 +167,10 @@ final class ReplanningLoop {
                         .map(this::withRoomFound)
                         .filter(it -> it.plan().cost().isLowerThan(plain.plan().cost()))
                         .orElseGet(() -> withRoomFound(plain));
-        best = withPacemakersPlacement(best, first);
+        best = withPacemakersPlacement(best, first, policy);
+        // The ties to storage that are supplied change the order of placement.
+        if (first.analysis().constraints().all().hasSuppliedColocations())
+            best = withPacemakersPlacement(best, first, Policy.PACEMAKER);
         Result freed = withUnusedRoomFreed(best);
         // An alternative may have given the unused room to a less important resource.
         return best.equals(plain) || freed.plan().cost().avoidableLosses().isEmpty()
@@ -291,9 +293,10 @@ final class ReplanningLoop {
     /// plan.
     ///
     /// @param first the plan of the very first round
-    private Result withPacemakersPlacement(Result bestSoFar, CandidatePlan first) {
+    private Result withPacemakersPlacement(Result bestSoFar, CandidatePlan first, Policy forTies) {
         if (bestSoFar.plan().cost().avoidableLosses().isEmpty()) return bestSoFar;
-        var placement = new PacemakerPlacement(pacemakersPlacement.get(), first.analysis());
+        var placement =
+                new PacemakerPlacement(pacemakersPlacement.apply(forTies), first.analysis());
         Result best = bestSoFar;
         for (Holds initial :
                 placement.candidates(bestSoFar.plan().analysis(), bestSoFar.plan().cost()))

@@ -157,12 +157,13 @@ public final class Scheduler {
 
     /// Returns the placement under the policy `pacemaker`, which [ReplanningLoop] tries as one of its candidates. The
     /// situation is derived again, because that policy reads the histories differently.
-    private Assignment placeAsPacemaker() {
+    ///
+    /// @param forTies decides whether the missing ties to storage are supplied
+    private Assignment placeAsPacemaker(Policy forTies) {
         var stock =
                 InterpretedStatus.read(
                         Inventory.expand(input.cib(), input.now(), Policy.PACEMAKER));
-        return place(
-                stock, Constraints.resolve(stock.inventory(), stock, input.policy()), Holds.NONE);
+        return place(stock, Constraints.resolve(stock.inventory(), stock, forTies), Holds.NONE);
     }
 
     private static Assignment place(Situation situation, Constraints constraints, Holds holds) {

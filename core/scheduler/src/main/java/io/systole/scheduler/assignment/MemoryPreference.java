@@ -1,6 +1,5 @@
 package io.systole.scheduler.assignment;
 
-import io.systole.model.Role;
 import io.systole.scheduler.capacity.Inseparables;
 import io.systole.scheduler.capacity.MemoryPacking;
 import io.systole.scheduler.inventory.Node;
@@ -71,11 +70,10 @@ final class MemoryPreference {
         List<Primitive> vms =
                 Inseparables.of(leader, context.constraints).stream()
                         .filter(it -> !counted.contains(it) && memory.size(it) > 0)
+                        .filter(context.builder::isManaged)
                         .toList();
         if (vms.isEmpty()) return best;
-        var hosts = new ArrayList<>(choices.get());
-        hosts.removeIf(it -> keepsOtherDown(leader, it));
-        if (hosts.isEmpty()) hosts.addAll(choices.get());
+        List<Node> hosts = choices.get();
         Node reserved = packed.get(leader);
         if (reserved != null && hosts.contains(reserved)) {
             counted.addAll(vms);
@@ -90,8 +88,7 @@ final class MemoryPreference {
                             hosts,
                             /* canWait= */ !context.situation.isDownOrLosesNode(leader)));
         Node chosen = best;
-        if ((!fits(vms, best) || keepsOtherDown(leader, best))
-                && !(canStay && vms.stream().anyMatch(memory::mayOverfill)))
+        if (!fits(vms, best) && !(canStay && vms.stream().anyMatch(memory::mayOverfill)))
             chosen =
                     bestAmong
                             .apply(it -> hosts.contains(it) && fits(vms, it))
@@ -102,21 +99,6 @@ final class MemoryPreference {
         isAnyOverfilling |= !canStay && !fits(vms, chosen);
         take(vms, chosen);
         return chosen;
-    }
-
-    /// Whether the host is the only one for a resource that is down, and must not run with this one.
-    private boolean keepsOtherDown(Primitive leader, Node host) {
-        return context.constraints.colocations(leader).stream()
-                .filter(it -> it.score().isMinusInfinity())
-                .flatMap(it -> it.partnerOf(leader).primitives().stream())
-                .filter(it -> it.targetRole() != Role.STOPPED && !context.situation.isServing(it))
-                .map(context.builder::initialScores)
-                .anyMatch(scores ->
-                        scores.nodes().stream()
-                                .filter(it ->
-                                        context.builder.isUsable(it) && !scores.of(it).isNegative())
-                                .toList()
-                                .equals(List.of(host)));
     }
 
     boolean fits(List<Primitive> vms, Node host) {

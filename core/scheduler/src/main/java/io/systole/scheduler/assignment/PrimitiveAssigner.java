@@ -113,6 +113,12 @@ final class PrimitiveAssigner {
                 : builder.hasOpenNode(scores);
     }
 
+    private boolean hasFreeNode(Primitive primitive, NodeScores scores) {
+        return scores.nodes().stream()
+                .anyMatch(it ->
+                        builder.isOpen(it, scores) && builder.free(it).suffices(primitive.need()));
+    }
+
     private boolean countsRoom() {
         return context.inventory.policy().has(Behavior.BALANCE_CALMLY)
                 && context.inventory.options().countsCapacity();
@@ -125,11 +131,12 @@ final class PrimitiveAssigner {
         NodeScores after =
                 context.preferences.addDependent(
                         colocation, primitive, before, Negative.KEEP, IfNoNodeLeft.ROLL_BACK);
-        boolean takesLastRoom =
-                countsRoom()
-                        && !colocation.score().isMandatory()
-                        && !hasNodeLeft(primitive, after, colocation)
-                        && hasNodeLeft(primitive, before, colocation);
+        // A dependent that must run with the primary gains nothing if the primary has no room.
+        Predicate<NodeScores> leavesRoom =
+                colocation.score().isMandatory()
+                        ? it -> hasFreeNode(primitive, it)
+                        : it -> hasNodeLeft(primitive, it, colocation);
+        boolean takesLastRoom = countsRoom() && !leavesRoom.test(after) && leavesRoom.test(before);
         if (!takesLastRoom) builder.changeScores(primitive, after);
     }
 

@@ -17,6 +17,7 @@ import io.systole.scheduler.replanning.AvailableNodes;
 import io.systole.scheduler.replanning.PlanReview;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,8 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
         if (canStay
                 || resource.utilization().isEmpty()
                 || !resource.isUnique()
-                || review.assignment().node(resource).isPresent()) return List.of();
+                || (review.assignment().node(resource).isPresent()
+                        && missingInstances(resource, review).isEmpty())) return List.of();
         var nodes = new AvailableNodes(review);
         Set<Primitive> needed = neededBy(resource, review);
         boolean sparesDependant = sparesDependant(resource, review);
@@ -106,6 +108,7 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
         var others = new ArrayList<Primitive>();
         var staying = new ArrayList<Primitive>();
         var claims = new ArrayList<>(review.analysis().ledger().afterPlan(node));
+        claims.remove(resource);
         for (Displacement it : earlier)
             if (it.node == node) {
                 claims.removeAll(it.others);
@@ -119,6 +122,12 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
             else staying.add(it);
         Utilization room = CapacityLedger.free(node, staying);
         Utilization need = resource.need();
+        for (Primitive it : missingInstances(resource, review)) {
+            if (!new AvailableNodes(review).isSuitable(it, node)
+                    || review.assignment().initialScores(it).of(node).isNegative())
+                return Optional.empty();
+            need = need.plus(it.need());
+        }
         if (!room.suffices(need)) return Optional.empty();
         // Among equals, what runs there already keeps its room before what would only come, and
         // the first member of a group before the next.
@@ -130,6 +139,19 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
             others.remove(other);
         }
         return Optional.of(new Displacement(resource, node, others));
+    }
+
+    /// Returns an instance of each clone that the resource needs, and of which none has found room.
+    private static List<Primitive> missingInstances(Primitive resource, PlanReview review) {
+        var names = new HashSet<String>();
+        return neededBy(resource, review).stream()
+                .filter(it -> !it.isUnique() && !it.isRemoved() && !it.utilization().isEmpty())
+                .filter(it -> it.targetRole() != Role.STOPPED && isFree(it, review))
+                .filter(it ->
+                        ServingInstances.interchangeableWith(it).stream()
+                                .allMatch(one -> review.assignment().node(one).isEmpty()))
+                .filter(it -> names.add(it.baseId()))
+                .toList();
     }
 
     /// Returns all that the resource may need, also indirectly.
@@ -251,6 +273,8 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
         var purpose = new DirectedMove.Spares(resource, /* isDown= */ true);
         var moves = new ArrayList<>(List.of(new DirectedMove(resource, node, purpose)));
 
+        for (Primitive it : missingInstances(resource, review))
+            moves.add(new DirectedMove(it, node, purpose));
         for (Primitive it : occupants(review))
             if (!displaced.contains(it)
                     && review.needs().of(it).stream()

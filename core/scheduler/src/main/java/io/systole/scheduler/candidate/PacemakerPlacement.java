@@ -214,9 +214,10 @@ public final class PacemakerPlacement {
                 .toList();
     }
 
-    /// Whether the plan has no node for the resource.
-    private static boolean staysDown(Primitive resource, ImpactAnalysis best) {
-        return best.assignment().node(resource).isEmpty();
+    /// Whether the plan has no node for the resource, or no start although it is down.
+    private boolean staysDown(Primitive resource, ImpactAnalysis best) {
+        return best.assignment().node(resource).isEmpty()
+                || (!isUpNow(resource) && !best.starts(resource));
     }
 
     /// Whether the resource runs healthy on an online node before the plan.

@@ -9,9 +9,10 @@ import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.replanning.PlanReview;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
-/// Proposes to move a promoted instance that is held for less important VMs than one that is down, and may not run beside it. Those
+/// Proposes to move a promoted instance, or storage, that is held for less important VMs than one that is down, and may not run beside it. Those
 /// give way. A drain is no reason for that.
 public final class Switchover {
     private Switchover() {}
@@ -20,7 +21,8 @@ public final class Switchover {
         var situation = review.situation();
         for (Hold hold : review.holds().inPlace()) {
             Node host = hold.node();
-            if (situation.of(hold.resource()).role() != Role.PROMOTED
+            boolean isStorage = hold.resource().isUnique() && hold.resource().agent().isStorage();
+            if ((situation.of(hold.resource()).role() != Role.PROMOTED && !isStorage)
                     || situation.of(host).isDrained()) continue;
             Set<String> ids = review.needs().usersOf(hold.resource(), situation.inventory());
             var users =
@@ -31,6 +33,8 @@ public final class Switchover {
             for (Primitive down : users) {
                 if (running.contains(down)
                         || review.assignment().node(down).isPresent()
+                        || (isStorage
+                                && !review.assignment().initialScores(down).of(host).isNegative())
                         || running.stream()
                                 .anyMatch(it ->
                                         it.isVm() && it.top().priority() >= down.top().priority()))
@@ -43,7 +47,8 @@ public final class Switchover {
                     for (Node node : situation.nodes())
                         if (node == host || !situation.isActiveOn(it, host))
                             bans.add(new Holds.Ban(it, node, reason));
-                running.add(hold.resource());
+                running.addAll(
+                        isStorage ? hold.resource().top().primitives() : List.of(hold.resource()));
                 return review.holds().without(running).withBans(bans);
             }
         }

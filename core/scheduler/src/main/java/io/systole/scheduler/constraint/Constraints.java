@@ -50,6 +50,7 @@ public final class Constraints {
 
     private final Situation situation;
     private @Nullable StorageTies storage;
+    private boolean hasSuppliedColocations;
 
     /// Reads the configured constraints, and those that node health and negative colocations imply.
     private Constraints(Situation situation) {
@@ -91,6 +92,16 @@ public final class Constraints {
         if (colocation.score().isMinusInfinity()) orderings.addAll(SeparationOrders.of(colocation));
     }
 
+    private void addSupplied(Colocation colocation) {
+        colocations.add(colocation);
+        hasSuppliedColocations = true;
+    }
+
+    /// Whether a missing colocation with storage was added.
+    public boolean hasSuppliedColocations() {
+        return hasSuppliedColocations;
+    }
+
     /// Reads the configured constraints, and adds those implied by node health, groups, containers and negative
     /// colocations.
     public static Constraints resolve(Inventory inventory, Situation situation) {
@@ -102,7 +113,7 @@ public final class Constraints {
         var constraints = new Constraints(situation);
         if (policy.has(Behavior.TIE_TO_STORAGE) && StorageTies.mayExistIn(inventory)) {
             var supplied = new ArrayList<Ordering>();
-            constraints.storage().supply(supplied::add, constraints.colocations::add);
+            constraints.storage().supply(supplied::add, constraints::addSupplied);
             // They come first, because a weaker ordering of the same actions would hide them.
             constraints.orderings.addAll(0, supplied);
         }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.hold;
 
+import io.systole.model.Role;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
@@ -35,15 +36,36 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                 .map(it -> new PlanRestrictions(it, List.of()));
     }
 
-    /// Returns the moves that make room for resources that are down only for lack of room. The highest priority comes first.
+    /// Returns the moves that make room for resources that are down for lack of it, or for a partner that excludes them. The highest priority comes first.
     public List<FixedPlacement> forStopped() {
         var holds = new ArrayList<FixedPlacement>();
-        if (!review.situation().countsCapacity()) return holds;
         for (Resource resource : review.assignment().topLevel())
             if (resource instanceof Primitive it
                     && review.assignment().node(it).isEmpty()
-                    && couldStart(it)) holds.addAll(reserveRoom(it));
+                    && couldStart(it)) {
+                var moves = reserveRoom(it);
+                holds.addAll(moves.isEmpty() ? movePartnerAway(it) : moves);
+            }
         return holds;
+    }
+
+    /// Frees a node from a VM with which the resource must not run. Returns both moves, or none.
+    private List<FixedPlacement> movePartnerAway(Primitive resource) {
+        if (!isFreeToMove(resource) || resource.targetRole() == Role.STOPPED) return List.of();
+        for (Colocation rule : review.running().colocations(resource)) {
+            if (!rule.score().isMinusInfinity()
+                    || !(rule.partnerOf(resource) instanceof Primitive other)) continue;
+            Node target = review.assignment().node(other).orElse(null);
+            if (target == null
+                    || !nodes.isSuitable(resource, target)
+                    || review.assignment().initialScores(resource).of(target).isNegative()
+                    || !(review.situation().of(other).isActive()
+                            ? review.running().canBeHeld(other) && mayMove(other, target)
+                            : isFreeToMove(other))) continue;
+            var third = nodeFor(other, target).filter(it -> !wouldMoveBack(other, target, it));
+            if (third.isPresent()) return exchange(other, third.get(), resource, target);
+        }
+        return List.of();
     }
 
     /// Whether the resource is configured, runs on no node that stays up, and each of its dependencies gets a node.
@@ -133,7 +155,9 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
     private Optional<Node> nodeFor(Primitive other, Node except) {
         return review.assignment().preferredNodes(other).stream()
                 .filter(node -> node != except && nodes.isOpen(other, node))
-                .findFirst();
+                .min(
+                        Comparator.comparing(
+                                it -> review.analysis().memory().shortfall(other, it).isPresent()));
     }
 
     /// Whether the resource would move back by its scores.

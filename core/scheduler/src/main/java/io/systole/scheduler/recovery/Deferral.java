@@ -61,11 +61,18 @@ public final class Deferral {
         if (analysis.isDisplaced(it.resource()))
             return analysis.situation().of(root).active().stream()
                     .flatMap(node -> analysis.arrivalsOn(node).stream())
+                    .filter(arrival -> arrival.isOf(this::needsRoom))
                     .toList();
         if (root == it.resource()) return List.of();
         Task awaited =
                 it.cause().kind() == InterruptionCause.DEPENDENCY_STARTS ? Task.START : Task.STOP;
         return analysis.chosen(root).stream().filter(action -> action.is(awaited)).toList();
+    }
+
+    private boolean needsRoom(Primitive resource) {
+        return !resource.utilization().isEmpty()
+                || analysis.constraints().all().colocations(resource).stream()
+                        .anyMatch(it -> it.score().isMinusInfinity());
     }
 
     /// Returns the stops whose purpose is deferred, and for which no other work waits.

@@ -2,6 +2,7 @@ package io.systole.scheduler.recurring;
 
 import io.systole.model.AnnotatedStepNumber.Note.CrashCheck;
 import io.systole.model.AnnotatedStepNumber.Note.MonitorRetry;
+import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.alarm.SuspectedCrash;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
@@ -51,14 +52,13 @@ public final class MonitorRetries {
                 && activity.migration().route().isEmpty();
     }
 
-    /// Runs the VM's monitor at once, unless the VM is stopped anyway. Nor does it run with changed parameters, which may be
+    /// Runs the VM's monitor at once, unless the VM is stopped on request: any other stop may yet be deferred. Nor does it run with changed parameters, which may be
     /// invalid or name another guest.
     private static void plan(Planning planning, SuspectedCrash crash) {
         Primitive vm = crash.vm();
         PlanDraft draft = planning.draft();
         List<Action> otherActions = otherActions(draft, vm, crash.node());
-        boolean isStopped = isDue(Task.STOP, otherActions) && !isDue(Task.MIGRATE_TO, otherActions);
-        if (isStopped
+        if ((vm.targetRole() == Role.STOPPED && isDue(Task.STOP, otherActions))
                 || !planning.assignment().isManaged(vm)
                 || planning.drift().needsChangeMonitor(vm)
                 || planning.drift().isReplaced(vm)) return;

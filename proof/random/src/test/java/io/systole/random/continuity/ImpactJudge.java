@@ -109,7 +109,11 @@ final class ImpactJudge {
         if (!restartsInPlace && isOutranked(resource, home))
             return Optional.of(Necessity.OUTRANKED);
         if (dependency.isPresent()) return dependency;
-        if (givesWayToSwitchover(resource)) return Optional.of(Necessity.OUTRANKED);
+        // Only a VM is believed to run without a dependency that is down.
+        if (!mayMigrate(resource) && hasLostDependency(resource))
+            return Optional.of(Necessity.DEPENDENCY_GONE);
+        if (givesWayToSwitchover(resource) || givesUpStorage(resource))
+            return Optional.of(Necessity.OUTRANKED);
         if (hasLostPromoted(resource)) return Optional.of(Necessity.DEPENDENCY_GONE);
         if (hasLostPartner(resource)) return Optional.of(Necessity.PARTNER_GONE);
         if (isOrderedToStop(resource)) return Optional.of(Necessity.ORDERED_STOP);
@@ -172,6 +176,19 @@ final class ImpactJudge {
                 .filter(it -> !facts.isHealthy(it) && isStarted(it))
                 .flatMap(this::promotedPartners)
                 .anyMatch(used::contains);
+    }
+
+    /// Its storage moves, for one of a higher priority that is down and must run with that storage.
+    private boolean givesUpStorage(Primitive resource) {
+        return facts.primitives().stream()
+                .filter(it -> it.top().priority() > resource.top().priority())
+                .filter(it -> !facts.isHealthy(it) && isStarted(it))
+                .flatMap(it -> facts.constraints().thisWith(it).stream())
+                .filter(it -> it.score().isInfinity())
+                .flatMap(it -> it.primary().primitives().stream())
+                .filter(it -> it.agent().isStorage() && isInterrupted(it) && isStarted(it))
+                .anyMatch(storage ->
+                        needs.of(resource).stream().anyMatch(it -> it.of().contains(storage)));
     }
 
     private Stream<Resource> promotedPartners(Primitive resource) {

@@ -24,7 +24,7 @@ public enum Exemption {
 
     /// No monitor has been able to notice the crash.
     UNNOTICED_CRASH("reference/continuity.md#recoveries-are-timely"),
-    /// A clean-up or a controller's restart has erased the failure of storage that no constraint ties firmly to the VM.
+    /// A clean-up or a controller's restart has erased or hidden the failure of storage that no constraint ties firmly to the VM.
     ERASED_STORAGE_FAILURE("reference/storage.md#what-continuity-does-without-the-constraints"),
     /// The host lacks the VM's definition, so that its agent can't see the guest.
     HIDDEN_GUEST("reference/migrations.md#a-stray-guest"),

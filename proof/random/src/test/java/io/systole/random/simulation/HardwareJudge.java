@@ -12,13 +12,17 @@ import io.systole.random.promise.Exemption;
 import io.systole.random.promise.Promise;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.status.InterpretedStatus;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// No voluntary migration overfills a host, no guest migrates to a processor that lacks its features, and no VM stays down for a
@@ -34,6 +38,11 @@ final class HardwareJudge {
 
     /// Whether the plan starts something, or is made while something is down or a host must go. A migration may then serve that.
     private boolean isEmergency;
+
+    private Optional<Schedule> latest = Optional.empty();
+
+    /// What has come to its host by a start, while a partner was running elsewhere.
+    private final Set<String> recovered = new HashSet<>();
 
     HardwareJudge(
             SimulatedCluster cluster,
@@ -61,6 +70,7 @@ final class HardwareJudge {
 
     /// Compares the plan with one that ignores the measurements.
     void checkStarts(Schedule plan) {
+        latest = Optional.of(plan);
         List<String> ours = startedBy(plan.graph());
         if (!hardware.isMeasured()
                 || layout.machines().stream()
@@ -123,14 +133,17 @@ final class HardwareJudge {
                         Exemption.PARTNER,
                         () ->
                                 (isEmergency && isBound(vm))
+                                        || awaitsStartOfPartner(vm)
                                         || mayRepairColocation(vm)
-                                        || followsInterruptedMove(vm, target)
+                                        || followsPartner(vm, target)
                                         || isSeparatedByService(vm, source))
                 .orElse(() -> broken.accept("%s overfills %s".formatted(vm, target)));
     }
 
     /// @param source the host itself for a start
     void arrives(String resource, NodeName source, NodeName host) {
+        recovered.remove(resource);
+        if (source.equals(host) && hasPartnerElsewhere(resource, host)) recovered.add(resource);
         if (!room.isInForce() || cluster.running().runs(resource, host)) return;
         health.tally
                 .judge(Promise.FITS_DECLARED, room.fits(resource, host))
@@ -145,6 +158,13 @@ final class HardwareJudge {
                                                         new Health.Place(it, host))))
                 .orElse(() ->
                         broken.accept("%s exceeds the capacity of %s".formatted(resource, host)));
+    }
+
+    private boolean hasPartnerElsewhere(String resource, NodeName host) {
+        return layout.machines().stream()
+                .filter(it -> !it.equals(resource) && layout.arePartners(it, resource))
+                .flatMap(it -> cluster.running().hosts(it).stream())
+                .anyMatch(it -> !it.equals(host));
     }
 
     /// A VM is there or on its way, and a controller was lost since its migration began.
@@ -175,6 +195,15 @@ final class HardwareJudge {
                 || layout.disks().stream().anyMatch(it -> it.machine().equals(vm));
     }
 
+    /// The plan starts a partner that is down, but that step waits for a probe.
+    private boolean awaitsStartOfPartner(String vm) {
+        return latest.stream()
+                .flatMap(it -> it.explanation().summary().changes().stream())
+                .anyMatch(it ->
+                        it.verb() == ResourceChange.Verb.START
+                                && layout.arePartners(it.resource(), vm));
+    }
+
     /// A failure may have broken one of its colocations.
     private boolean mayRepairColocation(String vm) {
         return layout.hasPartner(vm)
@@ -182,14 +211,15 @@ final class HardwareJudge {
                         .anyMatch(it -> it.equals(vm) || layout.arePartners(it, vm));
     }
 
-    /// Its partner has migrated there in a transition whose controller was lost.
-    private boolean followsInterruptedMove(String vm, NodeName target) {
-        return layout.machines().stream()
+    /// Its partner was down and has started there, or has migrated there in a transition whose controller was lost.
+    private boolean followsPartner(String vm, NodeName target) {
+        return layout.singles().stream()
                 .filter(it -> layout.arePartners(it, vm) && cluster.running().runs(it, target))
                 .anyMatch(it ->
-                        !health.lastChanges
-                                .getOrDefault(it, Instant.MAX)
-                                .isAfter(health.lastControllerLoss));
+                        recovered.contains(it)
+                                || !health.lastChanges
+                                        .getOrDefault(it, Instant.MAX)
+                                        .isAfter(health.lastControllerLoss));
     }
 
     /// A service that has failed on its arrival keeps the partners of its VM from following.

@@ -107,12 +107,14 @@ final class RandomSimulation {
         agentFaults = AgentFaults.of(seed);
         // The first number of a `Random` hardly differs for neighbouring seeds, and it decides on
         // fencing.
-        random = new Random(new SplittableRandom(seed).nextLong());
-        samples = new Random(seed);
-        joins = new Random(~seed);
-        verdicts = new Random(seed + 5);
+        // Neighbouring seeds of a Random begin with nearly the same number.
+        var seeds = new SplittableRandom(seed);
+        random = new Random(seeds.nextLong());
+        samples = new Random(seeds.nextLong());
+        joins = new Random(seeds.nextLong());
+        verdicts = new Random(seeds.nextLong());
         var generated = new MigratableCluster(random);
-        advice = Optional.of(new Random(seed + 6)).filter(_ -> seed % 23 < 10);
+        advice = Optional.of(new Random(seeds.nextLong())).filter(_ -> seed % 23 < 10);
         judged =
                 new JudgedCluster(
                         (advice.isPresent() ? generated.withUntiedStorage() : generated).document(),
@@ -121,19 +123,20 @@ final class RandomSimulation {
         cluster = judged.cluster();
         layout = judged.layout();
         isInstallation = seed % 29 < 20;
-        defects = Optional.of(new Random(seed + 1)).filter(_ -> seed % 3 == 0);
+        defects = Optional.of(new Random(seeds.nextLong())).filter(_ -> seed % 3 == 0);
         if (isInstallation || defects.isPresent()) judged.apply(Kind.REPORT_FACTS, 0);
         if (isInstallation || seed % 7 < 3) judged.apply(Kind.SUPERVISE);
         if (seed % 11 < 2 && cluster.hosts().size() > 2)
             judged.apply(
                     Kind.INCOMPATIBLE, layout.machines().getLast(), one(cluster.hosts()).name());
-        site = Optional.of(new Random(seed + 3)).filter(_ -> seed % 13 < 7);
+        site = Optional.of(new Random(seeds.nextLong())).filter(_ -> seed % 13 < 7);
         if (seed % 13 < 2) judged.apply(Kind.LIMIT_STARTS, 1 + seed % 13);
         boolean isTight = seed % 31 < 7;
-        if (isInstallation || isTight || seed % 17 < 9) measure(new Random(seed + 4), isTight);
+        if (isInstallation || isTight || seed % 17 < 9)
+            measure(new Random(seeds.nextLong()), isTight);
         if (layout.hasUtilization()) load = judged.room().load();
         if (seed % 19 < 3) judged.apply(Kind.OLD_PROCESSOR, cluster.hosts().getLast().name());
-        services = Optional.of(new Random(seed + 2)).filter(_ -> seed % 5 < 2);
+        services = Optional.of(new Random(seeds.nextLong())).filter(_ -> seed % 5 < 2);
         services.ifPresent(choices -> {
             for (String vm : layout.machines())
                 judged.apply(
