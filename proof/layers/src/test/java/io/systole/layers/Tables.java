@@ -64,7 +64,7 @@ final class Tables {
                     migration    | inventory migrationhistory service situation drift placement plan probe
                     recurring    | inventory migrationhistory alarm situation drift placement plan planning
                     notification | inventory situation placement plan planning
-                    operation    | inventory migrationhistory situation drift constraint placement plan planning migration recurring notification
+                    operation    | inventory migrationhistory situation drift constraint placement plan planning migration recurring notification capacity
                     remote       | inventory situation placement plan planning
                     fencing      | inventory migrationhistory situation placement plan planning notification
                     dependency   | inventory situation drift constraint placement need plan planning

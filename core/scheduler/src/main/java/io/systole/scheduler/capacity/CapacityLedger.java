@@ -3,6 +3,7 @@ package io.systole.scheduler.capacity;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Utilization;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -12,19 +13,20 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The claims on each node's declared capacity: of the resources that run there, and of those that a plan places there.
 public final class CapacityLedger {
     private final Situation situation;
     private final Map<Node, List<Primitive>> placed = new HashMap<>();
 
-    /// The VMs that are being looked for, on each node that is probed.
+    /// The VMs that are being looked for, on each node that may have them.
     private final Map<Node, List<Primitive>> probed = new HashMap<>();
 
     public CapacityLedger(Situation situation, Assignment assignment) {
         this.situation = situation;
         for (Primitive it : situation.primitives()) {
-            for (Node node : situation.of(it).migration().toProbe())
+            for (Node node : searchedNodes(situation.of(it).migration()))
                 probed.computeIfAbsent(node, _ -> new ArrayList<>()).add(it);
             // What the cluster may not stop stays wherever it is active.
             for (Node node :
@@ -33,6 +35,16 @@ public final class CapacityLedger {
                             : situation.of(it).active())
                 placed.computeIfAbsent(node, _ -> new ArrayList<>()).add(it);
         }
+    }
+
+    /// The search for a VM may also pause, or wait for the hosts' reports.
+    private static List<Node> searchedNodes(MigrationState state) {
+        return state instanceof MigrationState.AwaitingReports
+                        || state instanceof MigrationState.StillCopying
+                ? Stream.concat(state.possibleNodes().stream(), state.toProbe().stream())
+                        .distinct()
+                        .toList()
+                : state.toProbe();
     }
 
     /// Returns what these claims leave of the node's capacity.
@@ -52,6 +64,15 @@ public final class CapacityLedger {
         var claims = new LinkedHashSet<>(situation.runningOn(node));
         claims.addAll(afterPlan(node));
         return claims;
+    }
+
+    /// Whether the node has room for all claims at once, with those of copies that may be there.
+    public boolean sufficesThroughout(Node node) {
+        Set<Primitive> claims = duringPlan(node);
+        claims.addAll(probed.getOrDefault(node, List.of()));
+        for (Primitive it : situation.primitives())
+            if (situation.of(it).migrations().leftovers().contains(node)) claims.add(it);
+        return !free(node, claims).isExceeded();
     }
 
     /// Whether the node would lack room for an arrival if the probes found there what they look for.

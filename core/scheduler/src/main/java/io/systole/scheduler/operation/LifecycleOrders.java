@@ -13,6 +13,7 @@ import static io.systole.scheduler.plan.ActionOrder.side;
 import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.TaskName;
+import io.systole.scheduler.capacity.CapacityLedger;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
@@ -35,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Adds the implicit orders that resources have without any constraint: a resource stops before it starts, a group starts
 /// member by member, and an instance starts between its clone's "start" and "running".
@@ -58,6 +60,7 @@ public final class LifecycleOrders {
 
     private final boolean capacityMatters;
     private final Map<Node, Action> freedByNode = new HashMap<>();
+    private @Nullable CapacityLedger ledger;
 
     private LifecycleOrders(Planning planning) {
         this.draft = planning.draft();
@@ -165,10 +168,22 @@ public final class LifecycleOrders {
             // Create the pseudo-action even where nothing arrives: Pacemaker numbers one for each
             // node.
             Action freed = capacityFreed(node);
-            if (node != target) continue;
+            if (node != target || fitsBesideLeavingVm(resource, node)) continue;
             draft.order(freed, side(resource, START), CAPACITY);
             draft.order(freed, side(resource, MIGRATE_TO), CAPACITY);
         }
+    }
+
+    /// Whether the resource is down, and need not wait for the migration of a VM from the node.
+    private boolean fitsBesideLeavingVm(Primitive resource, Node node) {
+        if (!situation.follows(Behavior.RECOVER_BEFORE_MIGRATING)
+                || !situation.isDownOrLosesNode(resource)
+                || situation.runningOn(node).stream()
+                        .noneMatch(it ->
+                                it.isMigratable() && assignment.isOn(it, other -> other != node)))
+            return false;
+        if (ledger == null) ledger = new CapacityLedger(situation, assignment);
+        return ledger.sufficesThroughout(node);
     }
 
     /// Returns the pseudo-action that marks when all resources that leave the node have left it.

@@ -1,6 +1,7 @@
 package io.systole.scheduler.precedence;
 
 import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.ActionView;
@@ -24,17 +25,21 @@ public record RoomOrders(Situation situation, Predicate<Primitive> isDisplaced) 
         ActionPlan ordered = after(after(plan, fencings, stops), probes, stops);
         var claims = plan.chosen(this::mayClaimRoom);
         if (claims.isEmpty()) return ordered;
-        // Each arrival on a node with a declared capacity waits for that pseudo-action.
-        for (PlannedAction freed : plan.chosen())
-            if (freed.key().startsWith(ActionView.LOAD_STOPPED))
-                ordered =
-                        after(
-                                ordered,
-                                claims.stream()
-                                        .filter(it -> it.node().equals(freed.node()))
-                                        .toList(),
-                                List.of(freed));
+        for (Node node : situation.nodes())
+            ordered =
+                    after(
+                            ordered,
+                            claims.stream().filter(it -> it.isOn(node)).toList(),
+                            plan.chosen(it -> it.isOn(node) && admitsArrival(it)));
         return ordered;
+    }
+
+    /// On a node with a declared capacity, each arrival waits for that pseudo-action, except a start that has room at once.
+    private boolean admitsArrival(PlannedAction action) {
+        return action.key().startsWith(ActionView.LOAD_STOPPED)
+                || (situation.countsCapacity()
+                        && action.performs(Task.START)
+                        && action.isOf(it -> !it.utilization().isEmpty()));
     }
 
     /// Whether it is the probe of a resource with a utilization that seems to be down, or is looked for after a failed migration.
