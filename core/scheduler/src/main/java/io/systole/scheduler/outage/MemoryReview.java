@@ -3,6 +3,7 @@ package io.systole.scheduler.outage;
 import io.systole.model.Task;
 import io.systole.scheduler.capacity.Inseparables;
 import io.systole.scheduler.hostfact.MemoryShortfall;
+import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Hold;
@@ -80,7 +81,15 @@ public final class MemoryReview {
         return !source.shuttingDown()
                 && source.isClean()
                 && !memory.mayOverfill(vm)
-                && !followsPartner(vm);
+                && !followsPartner(vm)
+                && !runsWithoutPartner(vm);
+    }
+
+    private boolean runsWithoutPartner(Primitive vm) {
+        Node home = situation.currentNode(vm).orElseThrow();
+        return analysis.constraints().primaries(vm).stream()
+                .filter(it -> it.score().isInfinity() && it.primary() instanceof Clone)
+                .anyMatch(it -> !situation.isActiveOn(it.primary(), home));
     }
 
     /// Whether the VM must run with a resource that is on its target already, or on its way there.
