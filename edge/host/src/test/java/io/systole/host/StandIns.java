@@ -1,6 +1,6 @@
 package io.systole.host;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +18,14 @@ public record StandIns(Path folder) {
 
     /// Replaces the program in one step, because a script in the background may be reading it.
     public void program(String name, String shell) throws IOException {
-        Path next = file(name + ".next", "#!/bin/sh\n" + shell);
-        assertTrue(next.toFile().setExecutable(true));
+        Path text = file(name + ".text", "#!/bin/sh\n" + shell);
+        Path next = folder.resolve(name + ".next");
+        // A file that we write may stay open in the child of another test, and can't be run until
+        // then.
+        Process copy =
+                new ProcessBuilder("install", "-m755", text.toString(), next.toString()).start();
+        assertEquals(0, copy.onExit().join().exitValue());
+        Files.delete(text);
         Files.move(next, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
