@@ -74,7 +74,7 @@ final class ReplanningLoop {
     }
 
     /// @param planning makes one plan under the given holds
-    /// @param pacemakersPlacement computes the placement under the policy `pacemaker`, with the constraints of the given one
+    /// @param pacemakersPlacement computes the placement under the policy `pacemaker`, with the ties to storage that the given policy supplies
     ReplanningLoop(
             Policy policy,
             HoldPlanner holdPlanner,

@@ -105,8 +105,6 @@ final class RandomSimulation {
 
     RandomSimulation(long seed) {
         agentFaults = AgentFaults.of(seed);
-        // The first number of a `Random` hardly differs for neighbouring seeds, and it decides on
-        // fencing.
         // Neighbouring seeds of a Random begin with nearly the same number.
         var seeds = new SplittableRandom(seed);
         random = new Random(seeds.nextLong());
