@@ -5,6 +5,8 @@ import io.systole.scheduler.capacity.MemoryPacking;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.FixedPlacement;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.situation.MeasuredMemory;
 import java.util.ArrayList;
@@ -48,12 +50,18 @@ final class MemoryPreference {
         this.memory = context.situation.memory();
         this.free = memory.free();
         if (memory.counts())
-            for (FixedPlacement it : holds.all()) take(List.of(it.resource()), it.node());
+            for (FixedPlacement it : holds.all())
+                if (!followsLater(it)) take(List.of(it.resource()), it.node());
         this.initiallyFree = new LinkedHashMap<>(free);
         packing.forEach((item, host) -> {
             packed.put(item.leader(), host);
             free.computeIfPresent(host, (_, left) -> left - item.size());
         });
+    }
+
+    /// A VM whose migration only gives way to a recovery will still need memory beside its partner.
+    private static boolean followsLater(FixedPlacement fixed) {
+        return fixed instanceof Hold hold && hold.reason() instanceof HoldReason.GivesWay;
     }
 
     /// Returns `best`, or a better node for the resource and those that must run with it.

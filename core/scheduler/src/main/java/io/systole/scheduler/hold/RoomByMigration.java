@@ -3,6 +3,7 @@ package io.systole.scheduler.hold;
 import io.systole.model.Role;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -16,11 +17,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Makes room for a VM that fits on no node, and either must leave a drained node or is down. For example, web migrates live from
 /// node2 to node3, so that db fits on node2.
 ///
-/// At most one other VM is moved, and only one without mandatory colocations except with clones. Afterwards both VMs fit where
+/// At most one other VM is moved for each, and only one without mandatory colocations except with clones. Afterwards both VMs fit where
 /// they are, so neither moves back.
 public record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldRule {
     @Override
@@ -40,13 +42,19 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
     public List<FixedPlacement> forStopped() {
         var holds = new ArrayList<FixedPlacement>();
         for (Resource resource : review.assignment().topLevel())
-            if (resource instanceof Primitive it
-                    && review.assignment().node(it).isEmpty()
-                    && couldStart(it)) {
+            if (firstUnplaced(resource).orElse(null) instanceof Primitive it && couldStart(it)) {
+                nodes.release(it);
                 var moves = reserveRoom(it);
                 holds.addAll(moves.isEmpty() ? movePartnerAway(it) : moves);
             }
         return holds;
+    }
+
+    private Optional<Primitive> firstUnplaced(Resource top) {
+        if (!(top instanceof Primitive || top instanceof Group)) return Optional.empty();
+        return top.primitives().stream()
+                .filter(it -> review.assignment().node(it).isEmpty())
+                .findFirst();
     }
 
     /// Frees a node from a VM with which the resource must not run. Returns both moves, or none.
@@ -68,7 +76,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
         return List.of();
     }
 
-    /// Whether the resource is configured, runs on no node that stays up, and each of its dependencies gets a node.
+    /// Whether the resource is configured, has failed or runs on no node that stays up, and each of its dependencies gets a node.
     private boolean couldStart(Primitive resource) {
         var firsts = review.constraints().dependencies(resource);
         var placed =
@@ -76,7 +84,9 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                         .filter(it -> review.assignment().node(it).isPresent())
                         .map(Primitive::baseId)
                         .toList();
-        return review.analysis().fenced().containsAll(review.situation().of(resource).active())
+        var activity = review.situation().of(resource);
+        return (review.analysis().fenced().containsAll(activity.active())
+                        || (activity.failed() && review.analysis().interrupts(resource)))
                 && !resource.isRemoved()
                 && firsts.stream().map(Primitive::baseId).allMatch(placed::contains);
     }
@@ -155,6 +165,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
     private Optional<Node> nodeFor(Primitive other, Node except) {
         return review.assignment().preferredNodes(other).stream()
                 .filter(node -> node != except && nodes.isOpen(other, node))
+                .filter(node -> isFreeToMove(other, it -> isEverywhere(it) || staysOn(node, it)))
                 .min(
                         Comparator.comparing(
                                 it -> review.analysis().memory().shortfall(other, it).isPresent()));
@@ -177,7 +188,7 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                 && review.assignment().isOn(other, home)
                 && !review.situation().of(other).startPending()
                 && !review.analysis().interrupts(other)
-                && isFreeToMove(other);
+                && isFreeToMove(other, Clone.class::isInstance);
     }
 
     /// Whether the resource is a clone that can run on every node. If a clone has fewer instances than nodes, or its instances
@@ -189,20 +200,42 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
                         >= review.situation().nodes().stream().filter(Node::isClusterNode).count();
     }
 
-    /// Whether the resource is in no collective, has no fixed placement yet, and has no mandatory colocation except with
-    /// clones. For a running resource these must be able to run on every node. One that is down may also join a partner that stays.
+    private boolean staysOn(Node node, Resource clone) {
+        return clone instanceof Clone
+                && clone.children().stream()
+                        .map(Resource::primitives)
+                        .anyMatch(parts ->
+                                parts.stream()
+                                        .allMatch(it ->
+                                                staysInPlace(it)
+                                                        && review.assignment().isOn(it, node)));
+    }
+
     private boolean isFreeToMove(Primitive resource) {
-        if (resource.parent().isPresent()) return false;
+        return isFreeToMove(resource, this::isEverywhere);
+    }
+
+    /// Whether the resource has no fixed placement yet. A running one must also be in no collective, and have mandatory colocations
+    /// only with primaries that serve it elsewhere. One that is down may join a clone or a partner that stays, and others that are down may follow it.
+    private boolean isFreeToMove(Primitive resource, Predicate<Resource> servesElsewhere) {
+        boolean isDown = !review.situation().isServing(resource);
+        if (resource.parent().isPresent() && !(isDown && resource.top() instanceof Group))
+            return false;
         if (review.assignment().holds().of(resource).isPresent() || nodes.isRelocated(resource))
             return false;
-        boolean isDown = !review.situation().isServing(resource);
-        for (Colocation colocation : review.running().colocations(resource))
-            if (colocation.score().isInfinity()
-                    && !(isDown
-                            ? colocation.primary() instanceof Clone
-                                    || staysInPlace(colocation.primary())
-                            : isEverywhere(colocation.primary()))) return false;
-        return true;
+        Predicate<Colocation> allows =
+                isDown
+                        ? it ->
+                                it.primary() instanceof Clone
+                                        || staysInPlace(it.primary())
+                                        || (it.primary().includes(resource)
+                                                && !review.situation()
+                                                        .of(it.dependent())
+                                                        .isActive())
+                        : it -> servesElsewhere.test(it.primary());
+        return review.running().colocations(resource).stream()
+                .filter(it -> it.score().isInfinity())
+                .allMatch(allows);
     }
 
     private boolean staysInPlace(Resource partner) {

@@ -108,7 +108,7 @@ public record PlanFaults(
                 .count();
     }
 
-    /// Whether the dependent VM runs without its partner already, and its migration only waits for urgent work, or for the
+    /// Whether the dependent VM runs without its partner already, and its migration only waits for urgent work, for memory, or for the
     /// backoff of its partner's node.
     private static boolean isRepairPostponed(Colocation rule, ImpactAnalysis analysis) {
         if (!rule.score().isInfinity() || !(rule.dependent() instanceof Primitive vm)) return false;
@@ -116,12 +116,16 @@ public record PlanFaults(
         var activity = analysis.situation().of(vm);
         Hold hold = assignment.holds().holdOf(vm).orElse(null);
         boolean givesWay = hold != null && hold.reason() instanceof HoldReason.GivesWay;
+        boolean lacksMemory =
+                Stream.concat(Stream.of(vm), rule.primary().primitives().stream())
+                        .flatMap(it -> assignment.holds().holdOf(it).stream())
+                        .anyMatch(it -> it.reason() instanceof HoldReason.LacksMemory);
         boolean awaitsBackoff =
                 !activity.failed()
                         && activity.migrations().avoided().stream()
                                 .anyMatch(it -> hasPartner(it.target(), rule, assignment));
         Node home = assignment.node(vm).filter(activity.active()::contains).orElse(null);
-        return (givesWay || awaitsBackoff)
+        return (givesWay || lacksMemory || awaitsBackoff)
                 && home != null
                 && rule.primary().primitives().stream()
                         .map(analysis.situation()::of)

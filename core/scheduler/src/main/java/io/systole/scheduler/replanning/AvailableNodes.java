@@ -78,8 +78,14 @@ public final class AvailableNodes {
         relocated.add(resource);
     }
 
+    /// No longer counts the resource's utilization where it runs.
+    public void release(Primitive resource) {
+        relocated.add(resource);
+        roomCache.clear();
+    }
+
     public boolean isRelocated(Primitive resource) {
-        return relocated.contains(resource);
+        return relocated.contains(resource) && reserved.containsKey(resource);
     }
 
     public boolean hasRoom(Primitive resource, Node node) {

@@ -308,11 +308,8 @@ final class DelayJudge {
     /// Whether the host could start the resource now: it has the room and the storage, and nothing there speaks against it.
     private boolean canStartOn(SimulatedHost host, String resource) {
         NodeName name = host.name();
-        var place = new Health.Place(resource, name);
-        return health.isOpen(host, resource)
+        return health.welcomes(host, resource)
                 && room.surelyFits(resource, name)
-                && !health.undefined.contains(place)
-                && !health.failedOn.contains(place)
                 && !layout.hasPartner(resource)
                 && layout.disks().stream()
                         .filter(it -> it.machine().equals(resource))

@@ -99,7 +99,9 @@ final class DependencyJudge {
     /// No constraint asks for a restart, or only after a failure, and the cluster sees only a VM that runs without this storage.
     private boolean seemsUnused(Dependency it) {
         boolean isUnseen =
-                health.everFaulty.contains(it.first()) && !health.everFailed.contains(it.first());
+                layout.disks().stream().anyMatch(disk -> disk.resource().equals(it.first()))
+                        && health.everFaulty.contains(it.first())
+                        && !health.everFailed.contains(it.first());
         return (isUnseen || health.erased.contains(it.first()))
                 && (!Dependency.in(cluster.document()).contains(it)
                         || ResourceSettings.value(cluster.document(), it.then(), "on-move")

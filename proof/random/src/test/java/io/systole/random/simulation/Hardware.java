@@ -59,9 +59,13 @@ final class Hardware {
 
     /// Counts the guests that are there or on their way.
     boolean fits(String vm, NodeName host) {
+        return fits(List.of(vm), host);
+    }
+
+    boolean fits(List<String> vms, NodeName host) {
         return layout.machines().stream()
                         .filter(it ->
-                                it.equals(vm)
+                                vms.contains(it)
                                         || cluster.running().isThere(it, host)
                                         || migratesTo(it, host))
                         .mapToLong(this::memoryOf)

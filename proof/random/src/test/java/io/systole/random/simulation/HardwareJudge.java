@@ -16,6 +16,7 @@ import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.status.InterpretedStatus;
 import io.systole.simulated.SimulatedCluster;
+import io.systole.simulated.SimulatedHost;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
@@ -41,7 +42,7 @@ final class HardwareJudge {
 
     private Optional<Schedule> latest = Optional.empty();
 
-    /// What has come to its host by a start, while a partner was running elsewhere.
+    /// What has come to its host by a start while a partner was running elsewhere, and no other host could take them all.
     private final Set<String> recovered = new HashSet<>();
 
     HardwareJudge(
@@ -133,7 +134,7 @@ final class HardwareJudge {
                         Exemption.PARTNER,
                         () ->
                                 (isEmergency && isBound(vm))
-                                        || awaitsStartOfPartner(vm)
+                                        || awaitsStartOfPartner(vm, target)
                                         || mayRepairColocation(vm)
                                         || followsPartner(vm, target)
                                         || isSeparatedByService(vm, source))
@@ -143,7 +144,10 @@ final class HardwareJudge {
     /// @param source the host itself for a start
     void arrives(String resource, NodeName source, NodeName host) {
         recovered.remove(resource);
-        if (source.equals(host) && hasPartnerElsewhere(resource, host)) recovered.add(resource);
+        if (source.equals(host)
+                && hasPartnerElsewhere(resource, host)
+                && cluster.hosts().stream().noneMatch(it -> couldTakeAll(resource, it, host)))
+            recovered.add(resource);
         if (!room.isInForce() || cluster.running().runs(resource, host)) return;
         health.tally
                 .judge(Promise.FITS_DECLARED, room.fits(resource, host))
@@ -165,6 +169,21 @@ final class HardwareJudge {
                 .filter(it -> !it.equals(resource) && layout.arePartners(it, resource))
                 .flatMap(it -> cluster.running().hosts(it).stream())
                 .anyMatch(it -> !it.equals(host));
+    }
+
+    /// Whether another host has the memory and the storage for the resource and its partners, and nothing speaks against it.
+    private boolean couldTakeAll(String resource, SimulatedHost other, NodeName chosen) {
+        NodeName name = other.name();
+        List<String> all =
+                layout.singles().stream().filter(it -> layout.arePartners(it, resource)).toList();
+        return !name.equals(chosen)
+                && hasReported(name, MemoryReport.ATTRIBUTE)
+                && hardware.fits(all, name)
+                && all.stream().allMatch(it -> health.welcomes(other, it))
+                && all.stream().allMatch(it -> hardware.isCompatible(it, name))
+                && layout.disks().stream()
+                        .filter(it -> all.contains(it.machine()))
+                        .allMatch(it -> it.serves(name, cluster.running()));
     }
 
     /// A VM is there or on its way, and a controller was lost since its migration began.
@@ -195,13 +214,15 @@ final class HardwareJudge {
                 || layout.disks().stream().anyMatch(it -> it.machine().equals(vm));
     }
 
-    /// The plan starts a partner that is down, but that step waits for a probe.
-    private boolean awaitsStartOfPartner(String vm) {
+    /// The plan starts a partner there that is down, but that step waits for a probe.
+    private boolean awaitsStartOfPartner(String vm, NodeName target) {
         return latest.stream()
                 .flatMap(it -> it.explanation().summary().changes().stream())
-                .anyMatch(it ->
-                        it.verb() == ResourceChange.Verb.START
-                                && layout.arePartners(it.resource(), vm));
+                .filter(it -> it.verb() == ResourceChange.Verb.START)
+                .filter(it -> it.to().equals(Optional.of(target)))
+                .map(ResourceChange::resource)
+                .anyMatch(
+                        it -> layout.arePartners(it, vm) && cluster.running().hosts(it).isEmpty());
     }
 
     /// A failure may have broken one of its colocations.

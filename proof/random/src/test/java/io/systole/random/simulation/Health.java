@@ -159,6 +159,12 @@ final class Health {
                 && !banned.contains(new Place(resource, name));
     }
 
+    /// Whether the host is open, has the resource's definition, and has not seen it fail.
+    boolean welcomes(SimulatedHost host, String resource) {
+        var place = new Place(resource, host.name());
+        return isOpen(host, resource) && !undefined.contains(place) && !failedOn.contains(place);
+    }
+
     void atRest() {
         unmanaged.removeAll(released);
         released.clear();

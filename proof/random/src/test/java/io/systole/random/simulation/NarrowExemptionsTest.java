@@ -39,6 +39,8 @@ class NarrowExemptionsTest {
                     UNMANAGED  | misread app is-managed false     | host-is-empty-before-it-shuts-down | has shut down while app ran there
                     UNMANAGED  | overlook-losses                  | history-shows-the-loss-of-a-host | timeline
                     DRAINED    | misread app target-role Stopped  | vms-stop-and-return-with-the-cluster | does not return
+                    NONE       | misread app is-managed false     | kept-dependant-restarts-after-a-crash | but its dependant app has not
+                    NONE       | without COUNT_MEASURED_MEMORY    | partner-is-recovered-where-both-fit | overfills
                     NONE       | misread vm10 priority 0          | role-moves-for-a-more-important-vm | left down
                     NONE       | without RECOVER_BEFORE_MIGRATING | start-waits-for-an-optional-dependency | s longer than in an idle cluster
                     """)
