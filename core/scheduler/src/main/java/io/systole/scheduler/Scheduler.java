@@ -59,6 +59,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The entry point of the scheduler: computes a transition graph from a CIB and a time, by calling all stages in their order.
 ///
@@ -73,6 +74,9 @@ public final class Scheduler {
 
     /// The plans of all rounds so far, from which the explanation is built.
     private final List<ImpactAnalysis> rounds = new ArrayList<>();
+
+    /// The situation as the policy `pacemaker` reads it, once that is needed.
+    private @Nullable Situation stock;
 
     /// Returns the cluster option `scheduling-policy`, if it is set.
     public static Optional<Policy> policyOf(Cib cib, Instant now) {
@@ -160,9 +164,10 @@ public final class Scheduler {
     ///
     /// @param forTies decides whether the missing ties to storage are supplied
     private Assignment placeAsPacemaker(Policy forTies) {
-        var stock =
-                InterpretedStatus.read(
-                        Inventory.expand(input.cib(), input.now(), Policy.PACEMAKER));
+        if (stock == null)
+            stock =
+                    InterpretedStatus.read(
+                            Inventory.expand(input.cib(), input.now(), Policy.PACEMAKER));
         return place(stock, Constraints.resolve(stock.inventory(), stock, forTies), Holds.NONE);
     }
 

@@ -131,12 +131,13 @@ final class PrimitiveAssigner {
         NodeScores after =
                 context.preferences.addDependent(
                         colocation, primitive, before, Negative.KEEP, IfNoNodeLeft.ROLL_BACK);
+        boolean needsRoom = countsRoom() && !primitive.need().isEmpty();
         // A dependent that must run with the primary gains nothing if the primary has no room.
         Predicate<NodeScores> leavesRoom =
                 colocation.score().isMandatory()
                         ? it -> hasFreeNode(primitive, it)
                         : it -> hasNodeLeft(primitive, it, colocation);
-        boolean takesLastRoom = countsRoom() && !leavesRoom.test(after) && leavesRoom.test(before);
+        boolean takesLastRoom = needsRoom && !leavesRoom.test(after) && leavesRoom.test(before);
         if (!takesLastRoom) builder.changeScores(primitive, after);
     }
 

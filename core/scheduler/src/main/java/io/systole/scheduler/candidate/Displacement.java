@@ -41,6 +41,12 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
                             Comparator.nullsFirst(BY_IMPORTANCE))
                     .thenComparingInt(it -> it.others.size());
 
+    /// What a resource asks of any node.
+    ///
+    /// @param need its own capacity, and that of the instances which have to start with it
+    private record Request(
+            Primitive resource, Set<Primitive> needed, Utilization need, boolean sparesDependant) {}
+
     /// Returns the present holds, changed by a displacement for each resource: the one that spares the most important resources, and
     /// then the most.
     public static Holds holds(PlanReview review, List<Primitive> resources) {
@@ -63,21 +69,30 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
         boolean canStay =
                 running.isHealthy(resource)
                         && !review.situation().of(running.node(resource)).shuttingDown();
-        if (canStay
-                || resource.utilization().isEmpty()
-                || !resource.isUnique()
-                || (review.assignment().node(resource).isPresent()
-                        && missingInstances(resource, review).isEmpty())) return List.of();
-        var nodes = new AvailableNodes(review);
+        if (canStay || resource.utilization().isEmpty() || !resource.isUnique()) return List.of();
         Set<Primitive> needed = neededBy(resource, review);
-        boolean sparesDependant = sparesDependant(resource, review);
+        List<Primitive> missing = missingInstances(needed, review);
+        if (review.assignment().node(resource).isPresent() && missing.isEmpty()) return List.of();
+        var nodes = new AvailableNodes(review);
+        Utilization need =
+                missing.stream().map(Primitive::need).reduce(resource.need(), Utilization::plus);
+        var request = new Request(resource, needed, need, sparesDependant(resource, review));
+        Predicate<Node> takesInstances =
+                node ->
+                        missing.stream()
+                                .allMatch(it ->
+                                        nodes.isSuitable(it, node)
+                                                && !review.assignment()
+                                                        .initialScores(it)
+                                                        .of(node)
+                                                        .isNegative());
         return review.situation().nodes().stream()
                 .filter(node ->
                         nodes.isSuitable(resource, node)
                                 && isUnopposed(resource, node, review)
                                 && !nodes.hasExcludedResource(resource, node))
-                .flatMap(node ->
-                        on(node, resource, needed, sparesDependant, earlier, review).stream())
+                .filter(takesInstances)
+                .flatMap(node -> on(node, request, earlier, review).stream())
                 .toList();
     }
 
@@ -99,12 +114,8 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
 
     /// Takes the room of all that may give way, and then gives it back to as many as possible, the most important first.
     private static Optional<Displacement> on(
-            Node node,
-            Primitive resource,
-            Set<Primitive> needed,
-            boolean sparesDependant,
-            List<Displacement> earlier,
-            PlanReview review) {
+            Node node, Request request, List<Displacement> earlier, PlanReview review) {
+        Primitive resource = request.resource;
         var others = new ArrayList<Primitive>();
         var staying = new ArrayList<Primitive>();
         var claims = new ArrayList<>(review.analysis().ledger().afterPlan(node));
@@ -115,36 +126,29 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
                 staying.add(it.resource);
             }
         for (Primitive it : claims)
-            if ((!needed.contains(it) || isReplaceable(it, resource, node, review))
+            if ((!request.needed.contains(it) || isReplaceable(it, resource, node, review))
                     && isFree(it, review)
-                    && isLessUrgent(it, resource, node, sparesDependant, review))
+                    && isLessUrgent(it, resource, node, request.sparesDependant, review))
                 others.addFirst(it);
             else staying.add(it);
         Utilization room = CapacityLedger.free(node, staying);
-        Utilization need = resource.need();
-        for (Primitive it : missingInstances(resource, review)) {
-            if (!new AvailableNodes(review).isSuitable(it, node)
-                    || review.assignment().initialScores(it).of(node).isNegative())
-                return Optional.empty();
-            need = need.plus(it.need());
-        }
-        if (!room.suffices(need)) return Optional.empty();
+        if (!room.suffices(request.need)) return Optional.empty();
         // Among equals, what runs there already keeps its room before what would only come, and
         // the first member of a group before the next.
         others.sort(BY_IMPORTANCE.thenComparing(it -> review.situation().isActiveOn(it, node)));
         for (Primitive other : List.copyOf(others).reversed()) {
             Utilization left = room.minus(other.need());
-            if (!left.suffices(need) || followsInGroup(other, others)) continue;
+            if (!left.suffices(request.need) || followsInGroup(other, others)) continue;
             room = left;
             others.remove(other);
         }
         return Optional.of(new Displacement(resource, node, others));
     }
 
-    /// Returns an instance of each clone that the resource needs, and of which none has found room.
-    private static List<Primitive> missingInstances(Primitive resource, PlanReview review) {
+    /// Returns an instance of each needed clone of which none has found room.
+    private static List<Primitive> missingInstances(Set<Primitive> needed, PlanReview review) {
         var names = new HashSet<String>();
-        return neededBy(resource, review).stream()
+        return needed.stream()
                 .filter(it -> !it.isUnique() && !it.isRemoved() && !it.utilization().isEmpty())
                 .filter(it -> it.targetRole() != Role.STOPPED && isFree(it, review))
                 .filter(it ->
@@ -273,14 +277,15 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
         var purpose = new DirectedMove.Spares(resource, /* isDown= */ true);
         var moves = new ArrayList<>(List.of(new DirectedMove(resource, node, purpose)));
 
-        for (Primitive it : missingInstances(resource, review))
+        Set<Primitive> needed = neededBy(resource, review);
+        for (Primitive it : missingInstances(needed, review))
             moves.add(new DirectedMove(it, node, purpose));
         for (Primitive it : occupants(review))
             if (!displaced.contains(it)
                     && review.needs().of(it).stream()
                             .noneMatch(need -> displaced.stream().anyMatch(need::includes)))
                 moves.add(new DirectedMove(it, node, purpose));
-        for (Primitive it : neededBy(resource, review))
+        for (Primitive it : needed)
             if (isFree(it, review)
                     && !review.running().settlesMigration(it)
                     && !displaced.contains(it))

@@ -7,6 +7,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.storage.StoragePaths;
 import io.systole.scheduler.storage.StorageUse;
 import io.systole.scheduler.storage.StorageUse.Evidence;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,10 +83,10 @@ final class StorageUseFinder {
                 .isPresent();
     }
 
-    private Stream<Primitive> listedIn(String attribute, Primitive user) {
-        return user.meta(attribute).stream()
-                .flatMap(StorageUseFinder::ids)
-                .flatMap(it -> named(it).stream());
+    private List<Primitive> listedIn(String attribute, Primitive user) {
+        return user.meta(attribute)
+                .map(list -> ids(list).flatMap(it -> named(it).stream()).toList())
+                .orElse(List.of());
     }
 
     private static Stream<String> ids(String list) {
@@ -111,18 +112,18 @@ final class StorageUseFinder {
             if (!value.startsWith("/")) continue;
             String path = name.equals("directory") ? value.replaceFirst("[^/]+/*$", "") : value;
             // Other hosts may mount an export at the server's own path.
-            only(paths.providers(path, List::of).stream()
-                            .flatMap(it -> named(it.primitive()).stream())
-                            .filter(it ->
-                                    !user.isVm() || it.top() instanceof Clone || !isExported(it)))
+            var providers = new ArrayList<Primitive>(1);
+            for (var it : paths.providers(path, List::of))
+                named(it.primitive()).ifPresent(providers::add);
+            providers.removeIf(it -> user.isVm() && !(it.top() instanceof Clone) && isExported(it));
+            only(providers)
                     .ifPresent(it -> found.putIfAbsent(it, new Evidence.Parameter(name, value)));
         }
     }
 
     /// Several providers are alternatives, as for two sites.
-    private static Optional<Primitive> only(Stream<Primitive> providers) {
-        List<Primitive> all = providers.toList();
-        return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
+    private static Optional<Primitive> only(List<Primitive> providers) {
+        return providers.size() == 1 ? Optional.of(providers.getFirst()) : Optional.empty();
     }
 
     private static boolean locksVolumes(Primitive it) {
@@ -151,7 +152,8 @@ final class StorageUseFinder {
                     };
             if (!agents.isEmpty())
                 only(primitives.values().stream()
-                                .filter(other -> other.agent().type().startsWith(agents)))
+                                .filter(other -> other.agent().type().startsWith(agents))
+                                .toList())
                         .ifPresent(manager -> found.putIfAbsent(manager, it));
         }
     }

@@ -19,6 +19,7 @@ import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.situation.UncertainVmFinder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +54,7 @@ public final class ImpactAnalysis {
     private final ActionPlan plan;
     private final Drift drift;
     private @Nullable MemoryReview memory;
+    private @Nullable Set<PlannedAction> stuck;
 
     public ImpactAnalysis(
             Situation situation,
@@ -201,7 +203,8 @@ public final class ImpactAnalysis {
 
     /// The actions of the plan that could never begin.
     public Set<PlannedAction> stuckActions() {
-        return DeadlockDetector.stuckActions(plan);
+        if (stuck == null) stuck = Collections.unmodifiableSet(DeadlockDetector.stuckActions(plan));
+        return stuck;
     }
 
     public CapacityLedger ledger() {

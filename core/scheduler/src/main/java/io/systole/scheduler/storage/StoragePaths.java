@@ -112,7 +112,7 @@ public final class StoragePaths {
     public List<Provider> providers(String path, Function<String, List<String>> names) {
         List<String> own = names.apply(path);
         var found = new ArrayList<Provider>();
-        if (own.stream().anyMatch(it -> it.startsWith("/dev/")))
+        if (!devices.isEmpty() && own.stream().anyMatch(it -> it.startsWith("/dev/")))
             for (Devices it : devices)
                 if (own.stream().anyMatch(it.names.asMatchPredicate())) found.add(it.provider);
         if (!found.isEmpty()) return found;
