@@ -97,6 +97,8 @@ public final class DecisionTiming {
         var times = new LinkedHashMap<String, List<Long>>();
         for (long end = System.nanoTime() + nanos; System.nanoTime() < end; )
             cases.forEach((name, decision) -> {
+                // Otherwise a case would pay for the garbage of the one before it.
+                System.gc();
                 long start = System.nanoTime();
                 var _ = decision.getAsLong();
                 times.computeIfAbsent(name, _ -> new ArrayList<>()).add(System.nanoTime() - start);
