@@ -3,6 +3,7 @@ package io.systole.host.facts;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.IncompatibleHosts;
 import io.systole.cib.status.MemoryReport;
+import io.systole.cib.status.ReleaseMark;
 import io.systole.control.CibStore;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.report.HostPlatform;
@@ -140,7 +141,7 @@ public final class CapabilityReporter {
                 CibValues.transientAttribute(document, host, MemoryReport.ATTRIBUTE).orElse("");
         memory.update(found.memory().format(), published, now.now());
         platform.update(
-                found.platform().format(),
+                found.platform().format() + ReleaseMark.SUFFIX,
                 CibValues.transientAttribute(document, host, HostPlatform.ATTRIBUTE).orElse(""),
                 now.now());
         if (comparedAt.isEmpty()
