@@ -30,26 +30,25 @@ public record PlacementBans(Situation situation, Assignment assignment, RunningR
         var bans = new ArrayList<Holds.Ban>();
         for (FixedPlacement hold : holds.all())
             for (Colocation colocation : running.colocations(hold.resource())) {
-                if (colocation.score().isMinusInfinity()) keepOff(colocation, hold, bans);
+                if (colocation.score().isMinusInfinity()) keepOff(colocation, hold.resource(), hold.node(), bans);
                 if (isStartedElsewhere(colocation, hold))
                     bans.addAll(banFromAllBut(hold.node(), (Primitive) colocation.primary(), hold));
             }
+        for (Primitive it : situation.primitives())
+            if (!situation.of(it).managed())
+                for (Colocation colocation : running.colocations(it))
+                    if (colocation.score().isMinusInfinity())
+                        situation.of(it).active().forEach(node -> keepOff(colocation, it, node, bans));
         return bans;
     }
 
-    /// Bans resources from the held resource's node, if the plan moves them there although they must not run with the held
-    /// resource.
-    private void keepOff(Colocation colocation, FixedPlacement hold, List<Holds.Ban> bans) {
+    /// Bans resources from the node of one that is held or unmanaged, if the plan moves them there although they must not run with it.
+    private void keepOff(Colocation colocation, Primitive staying, Node node, List<Holds.Ban> bans) {
         for (Resource end : List.of(colocation.primary(), colocation.dependent())) {
-            if (end.includes(hold.resource())) continue;
+            if (end.includes(staying)) continue;
             end.forEachPrimitive(other -> {
-                boolean movesThere =
-                        assignment.isOn(other, hold.node()::equals)
-                                && !situation.isActiveOn(other, hold.node());
-                if (movesThere)
-                    bans.add(
-                            new Holds.Ban(
-                                    other, hold.node(), new BanReason.Excluded(hold.resource())));
+                if (assignment.isOn(other, node) && !situation.isActiveOn(other, node))
+                    bans.add(new Holds.Ban(other, node, new BanReason.Excluded(staying)));
             });
         }
     }

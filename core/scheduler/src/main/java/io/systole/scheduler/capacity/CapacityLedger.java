@@ -26,7 +26,7 @@ public final class CapacityLedger {
     public CapacityLedger(Situation situation, Assignment assignment) {
         this.situation = situation;
         for (Primitive it : situation.primitives()) {
-            for (Node node : searchedNodes(situation.of(it).migration()))
+            for (Node node : searchedNodes(it))
                 probed.computeIfAbsent(node, _ -> new ArrayList<>()).add(it);
             // What the cluster may not stop stays wherever it is active.
             for (Node node :
@@ -37,8 +37,14 @@ public final class CapacityLedger {
         }
     }
 
-    /// The search for a VM may also pause, or wait for the hosts' reports.
-    private static List<Node> searchedNodes(MigrationState state) {
+    /// The search for a VM may also pause, or wait for the hosts' reports. After a clean-up it waits for storage that is away.
+    private List<Node> searchedNodes(Primitive vm) {
+        var activity = situation.of(vm);
+        if (vm.isUnique() && !activity.isActive() && situation.storageOutage(vm).isPresent())
+            return situation.nodes().stream()
+                    .filter(it -> !activity.knownOn().contains(it))
+                    .toList();
+        MigrationState state = activity.migration();
         return state instanceof MigrationState.AwaitingReports
                         || state instanceof MigrationState.StillCopying
                 ? Stream.concat(state.possibleNodes().stream(), state.toProbe().stream())

@@ -95,6 +95,11 @@ public final class Probes {
                 // The host of a stray guest is known, so there is nothing more to look for.
                 if (state instanceof MigrationState.Stray) return;
                 probeForUnseenArrival(primitive, arrivals);
+                assignment
+                        .node(primitive)
+                        .filter(it -> OutdatedTarget.is(it, primitive, situation))
+                        .filter(it -> scope.isProbed(primitive, it))
+                        .ifPresent(it -> probe(primitive, it));
                 arrivals.possiblyCopyingSource(primitive)
                         .ifPresent(source ->
                                 queueBehindMigration(probe(primitive, source), primitive, source));
