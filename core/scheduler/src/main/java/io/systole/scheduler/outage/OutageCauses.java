@@ -134,8 +134,20 @@ final class OutageCauses {
             var cause =
                     directCauses.of(first).map(kind -> new Cause(kind, List.of(resource, first)));
             if (cause.filter(found -> !mayBePrevented(found)).isPresent()) return cause;
+            for (Primitive earlier : earlierMembers(first))
+                if (earlier != resource
+                        && effects.interruption(earlier).isPresent()
+                        && directCauses.of(earlier).equals(Optional.of(InterruptionCause.FAILED)))
+                    return Optional.of(
+                            new Cause(InterruptionCause.FAILED, List.of(resource, first, earlier)));
         }
         return Optional.empty();
+    }
+
+    private static List<Primitive> earlierMembers(Primitive member) {
+        return member.top() instanceof Group group && group.isOrdered()
+                ? group.members().subList(0, group.members().indexOf(member))
+                : List.of();
     }
 
     /// Whether the clone instance has failed on the node of a resource that can't migrate away from it.
