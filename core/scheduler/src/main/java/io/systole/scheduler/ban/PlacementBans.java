@@ -30,7 +30,8 @@ public record PlacementBans(Situation situation, Assignment assignment, RunningR
         var bans = new ArrayList<Holds.Ban>();
         for (FixedPlacement hold : holds.all())
             for (Colocation colocation : running.colocations(hold.resource())) {
-                if (colocation.score().isMinusInfinity()) keepOff(colocation, hold.resource(), hold.node(), bans);
+                if (colocation.score().isMinusInfinity())
+                    keepOff(colocation, hold.resource(), hold.node(), bans);
                 if (isStartedElsewhere(colocation, hold))
                     bans.addAll(banFromAllBut(hold.node(), (Primitive) colocation.primary(), hold));
             }
@@ -38,12 +39,16 @@ public record PlacementBans(Situation situation, Assignment assignment, RunningR
             if (!situation.of(it).managed())
                 for (Colocation colocation : running.colocations(it))
                     if (colocation.score().isMinusInfinity())
-                        situation.of(it).active().forEach(node -> keepOff(colocation, it, node, bans));
+                        situation
+                                .of(it)
+                                .active()
+                                .forEach(node -> keepOff(colocation, it, node, bans));
         return bans;
     }
 
     /// Bans resources from the node of one that is held or unmanaged, if the plan moves them there although they must not run with it.
-    private void keepOff(Colocation colocation, Primitive staying, Node node, List<Holds.Ban> bans) {
+    private void keepOff(
+            Colocation colocation, Primitive staying, Node node, List<Holds.Ban> bans) {
         for (Resource end : List.of(colocation.primary(), colocation.dependent())) {
             if (end.includes(staying)) continue;
             end.forEachPrimitive(other -> {

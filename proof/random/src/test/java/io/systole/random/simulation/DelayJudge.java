@@ -239,8 +239,12 @@ final class DelayJudge {
                                 it -> it.firsts().stream().anyMatch(cluster.services()::isAwaited));
     }
 
-    /// The copies of its disk are disconnected, and it may start only on the one that has its writes.
+    /// The copies of its disk are disconnected, and it may start only on the one that has its writes. Or a dependency is down for that.
     private boolean awaitsLink(String vm) {
+        if (layout.dependencies().stream()
+                .anyMatch(
+                        it -> it.then().equals(vm) && isDown(it.first()) && awaitsLink(it.first())))
+            return true;
         return layout.disks().stream()
                 .filter(it -> it.machine().equals(vm) && it.promoted())
                 .map(Layout.Disk::resource)
