@@ -57,9 +57,11 @@ final class NodeReport {
 
     /// Whether the resource has certainly arrived on the node, even if `migrate_to` failed.
     boolean hasArrived() {
-        for (HistoryEntry entry : entries)
-            if (isArrival(entry) && entry.succeeded() && isLater(entry)) return true;
-        return false;
+        return entries.stream().anyMatch(this::provesArrival);
+    }
+
+    private boolean provesArrival(HistoryEntry entry) {
+        return isArrival(entry) && entry.succeeded() && isLater(entry);
     }
 
     /// Whether the resource seems to run on the node, although no arrival was recorded and no [ArrivalMonitor] has completed
@@ -108,12 +110,12 @@ final class NodeReport {
         return entries.stream().allMatch(it -> it.isPending() && it.isProbe());
     }
 
-    /// Returns the node's newest answer. Without one, a successful arrival counts as `RUNS`; otherwise the result is
-    /// `OPEN`, which means that the node has yet to be probed.
+    /// Returns the node's newest answer, or `OPEN` if it has yet to be probed. A successful arrival counts as `RUNS`. It may be that of a
+    /// later attempt, because a join restores the record of a failed `migrate_to` in place of the successful one.
     ProbeAnswer answer() {
-        return HistoryOrder.newest(entries, this::isAnswer)
+        return HistoryOrder.newest(entries, it -> isAnswer(it) || provesArrival(it))
                 .map(NodeReport::meaning)
-                .orElseGet(() -> hasArrived() ? ProbeAnswer.RUNS : ProbeAnswer.OPEN);
+                .orElse(ProbeAnswer.OPEN);
     }
 
     /// Returns when the node last answered, in epoch seconds; 0 if it has not.
