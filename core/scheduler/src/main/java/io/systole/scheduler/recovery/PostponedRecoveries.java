@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// - web's migration is unfinished, and db would restart on any node, because db's definition has changed or db is active twice.
 /// - The cluster manages web but can't stop it now: web's location is in doubt, or a dependant of web is blocked.
 /// - web is an unmanaged VM, and db is healthy storage beneath it, which would restart because a lower layer has failed. web may still
-///   write although its monitor fails.
+///   write although its monitor fails. During `systole shutdown` no monitor is repeated, so storage that seems to have failed stays, too.
 public final class PostponedRecoveries {
     private PostponedRecoveries() {}
 
@@ -81,7 +81,9 @@ public final class PostponedRecoveries {
             PlannedAction action, Primitive vm, RunningResources running) {
         var situation = running.situation();
         return action.primitive()
-                        .filter(it -> it.agent().isStorage() && !situation.of(it).failed())
+                        .filter(it -> it.agent().isStorage())
+                        .filter(it ->
+                                !situation.of(it).failed() || situation.options().isShutDown())
                         .filter(it -> !running.mustStop(it))
                         .isPresent()
                 && action.node()
