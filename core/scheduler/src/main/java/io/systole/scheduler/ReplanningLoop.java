@@ -182,14 +182,18 @@ final class ReplanningLoop {
         Result best = tryAlternative(first, FormerPlacement::holds);
         best = tryAlternative(best, RoomCandidates::withPromotionNearRoom);
         best = withSkippedMoves(tryAlternative(best, RoomCandidates::withRoomForStopped));
-        return tryAlternative(withOthersDisplaced(best), Switchover::holds);
+        return tryWithOthersDisplaced(withOthersDisplaced(best), Switchover::holds);
     }
 
     /// Takes the room from the resources that can't start. That may pay only once they have displaced others, because their
     /// dependencies get the room first.
     private Result withUnusedRoomFreed(Result best) {
-        return alternative(best, RoomCandidates::withUnusedRoomFreed)
-                .map(freed -> best.orCheaper(freed).orCheaper(withOthersDisplaced(freed)))
+        return tryWithOthersDisplaced(best, RoomCandidates::withUnusedRoomFreed);
+    }
+
+    private Result tryWithOthersDisplaced(Result best, Function<PlanReview, Holds> candidate) {
+        return alternative(best, candidate)
+                .map(other -> best.orCheaper(other).orCheaper(withOthersDisplaced(other)))
                 .orElse(best);
     }
 

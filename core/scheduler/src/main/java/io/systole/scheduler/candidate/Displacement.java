@@ -145,11 +145,12 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
         return Optional.of(new Displacement(resource, node, others));
     }
 
-    /// Returns an instance of each needed clone of which none has found room.
+    /// Returns an instance of each needed clone of which none has found room, and such storage.
     private static List<Primitive> missingInstances(Set<Primitive> needed, PlanReview review) {
         var names = new HashSet<String>();
         return needed.stream()
-                .filter(it -> !it.isUnique() && !it.isRemoved() && !it.utilization().isEmpty())
+                .filter(it -> !it.isUnique() || it.agent().isStorage())
+                .filter(it -> !it.isRemoved() && !it.utilization().isEmpty())
                 .filter(it -> it.targetRole() != Role.STOPPED && isFree(it, review))
                 .filter(it ->
                         ServingInstances.interchangeableWith(it).stream()

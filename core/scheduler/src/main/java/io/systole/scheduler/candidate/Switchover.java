@@ -2,6 +2,7 @@ package io.systole.scheduler.candidate;
 
 import io.systole.model.Role;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Proposes to move a promoted instance, or storage, that is held for less important VMs than one that is down, and may not run beside it. Those
-/// give way. A drain is no reason for that.
+/// give way. A VM that a drain has stopped is no reason for that.
 public final class Switchover {
     private Switchover() {}
 
@@ -22,8 +23,8 @@ public final class Switchover {
         for (Hold hold : review.holds().inPlace()) {
             Node host = hold.node();
             boolean isStorage = hold.resource().isUnique() && hold.resource().agent().isStorage();
-            if ((situation.of(hold.resource()).role() != Role.PROMOTED && !isStorage)
-                    || situation.of(host).isDrained()) continue;
+            if (situation.of(hold.resource()).role() != Role.PROMOTED && !isStorage) continue;
+            boolean isDrained = situation.of(host).isDrained();
             Set<String> ids = review.needs().usersOf(hold.resource(), situation.inventory());
             var users =
                     situation.primitives().stream()
@@ -33,7 +34,9 @@ public final class Switchover {
             for (Primitive down : users) {
                 if (running.contains(down)
                         || review.assignment().node(down).isPresent()
+                        || (isDrained && down.onDrain() == OnDrain.STOP)
                         || (isStorage
+                                && !isDrained
                                 && !review.assignment().initialScores(down).of(host).isNegative())
                         || running.stream()
                                 .anyMatch(it ->

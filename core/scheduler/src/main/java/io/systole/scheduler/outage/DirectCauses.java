@@ -2,6 +2,7 @@ package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
 import io.systole.scheduler.capacity.CapacityLedger;
+import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.constraint.TicketEffect;
@@ -27,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Finds the causes of an interruption that lie in the resource itself, such as a failure or a request. [OutageCauses] traces
 /// those that come through other resources.
@@ -57,12 +59,31 @@ final class DirectCauses {
         for (TicketEffect effect : constraintIndex.all().ticketEffects())
             if (effect instanceof TicketEffect.Ban(var resource, _)) banned.add(resource);
         for (Holds.Ban ban : assignment.holds().bans())
-            if (ban.reason() instanceof BanReason.Displaced && assignment.of(ban.node()).isUsable())
+            if (ban.reason() instanceof BanReason.Displaced(var purpose)
+                    && (assignment.of(ban.node()).isUsable() || givesWay(ban.resource(), purpose)))
                 displaced.add(ban.resource());
         for (Difference difference : drift.differences())
             if (difference instanceof Difference.AgentChanged
                     || difference instanceof Difference.Replaced)
                 replaced.add(difference.resource());
+    }
+
+    /// Whether the resource leaves a drained host, because a more important one that is down needs its storage or promoted instance.
+    private boolean givesWay(Primitive resource, DirectedMove.Spares purpose) {
+        return purpose.isDown()
+                && purpose.other().top().priority() > resource.top().priority()
+                && (assignment.node(resource).isPresent()
+                        || singlePrimaries(resource)
+                                .anyMatch(singlePrimaries(purpose.other()).toList()::contains));
+    }
+
+    private Stream<Resource> singlePrimaries(Primitive resource) {
+        return constraints.thisWith(resource).stream()
+                .filter(it ->
+                        it.score().isInfinity()
+                                && (!(it.primary() instanceof Clone)
+                                        || it.primaryRole() == Role.PROMOTED))
+                .map(Colocation::primary);
     }
 
     /// Returns the cause to report if no direct cause is found, neither in the resource nor in its dependencies. It is also

@@ -114,9 +114,6 @@ record PacemakerComparison(
                                     (isTradeOff ? !stock.isPossible() : stock.usesUnfitHost())
                                             || stock.takesFromUnmanaged())
                     .unless(
-                            Exemption.PROMOTED_ON_DRAINED_HOST,
-                            () -> !isStop && needsSwitchover(resource, stock))
-                    .unless(
                             Exemption.SHUTDOWN_WITHOUT_ROOM,
                             () -> needsRestartElsewhere(resource, stock))
                     .unless(Exemption.DEPENDENCY_DOWN, () -> !isStop && needsException(resource))
@@ -196,23 +193,6 @@ record PacemakerComparison(
                 .flatMap(it -> it.primary().primitives().stream())
                 .filter(it -> facts.of(it).role() == Role.PROMOTED)
                 .filter(it -> changes.all(it, Task.DEMOTE).isEmpty());
-    }
-
-    /// Such an instance is on a drained host, and Pacemaker interrupts a VM that uses it for the switchover.
-    private boolean needsSwitchover(Primitive resource, StockPlan stock) {
-        return keptPrimaries(resource)
-                .filter(it -> facts.situation().of(facts.home(it).orElseThrow()).isDrained())
-                .flatMap(this::usersOf)
-                .flatMap(it -> theirHarm(it, stock).stream())
-                .anyMatch(harm -> harm.compareTo(Harm.VM_RESTARTS) >= 0);
-    }
-
-    private Stream<Primitive> usersOf(Primitive instance) {
-        var dependencies = new ResourceDependencies(facts);
-        return facts.primitives().stream()
-                .filter(it ->
-                        dependencies.promotedFor(it).contains(instance.top())
-                                || keptPrimaries(it).anyMatch(instance::equals));
     }
 
     /// Its host shuts down, and Pacemaker makes room for it by restarting a VM of another host.

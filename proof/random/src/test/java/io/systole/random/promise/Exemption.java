@@ -9,8 +9,6 @@ public enum Exemption {
     UNMANAGED("reference/continuity.md#what-a-running-resource-needs-stays"),
     /// A drain or a ban keeps the resource from a host.
     DRAINED_OR_BANNED("operate/power-failures.md#when-the-power-returns"),
-    /// The VM needs a promoted instance that a drained host keeps for another VM.
-    PROMOTED_ON_DRAINED_HOST("reference/continuity.md#no-outage-without-consent"),
     /// A host shuts down, and its VM has room only if another host's VM is restarted.
     SHUTDOWN_WITHOUT_ROOM("reference/continuity.md#comparison-with-pacemakers-placement"),
     /// The VM is bound to another resource by a group or a colocation.

@@ -105,7 +105,7 @@ final class JudgedCluster {
         sizes = new HardwareJudge(cluster, layout, health, hardware, room, this::broken);
         requests = new RequestJudge(cluster, layout, health, hardware, room, this::broken);
         storage = new StorageJudge(cluster, health, this::broken);
-        power = new PowerJudge(cluster, layout, health, this::broken);
+        power = new PowerJudge(cluster, layout, room, health, this::broken);
         checks = new CheckJudge(cluster, this::broken);
         player = new EventPlayer(cluster, layout, health, events, checks);
         recorder = new ScriptRecorder(cluster.now());

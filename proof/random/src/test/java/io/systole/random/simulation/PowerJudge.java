@@ -30,6 +30,7 @@ final class PowerJudge {
 
     private final SimulatedCluster cluster;
     private final Layout layout;
+    private final DeclaredRoom room;
     private final Health health;
     private final Consumer<String> broken;
 
@@ -38,6 +39,9 @@ final class PowerJudge {
 
     private boolean isPlanOfShutdown;
 
+    /// Since the request, something has been placed while a host was off or drained, so that the former placement was impossible.
+    private boolean hasStartedWithoutHost;
+
     private List<String> ran = List.of();
     private int startLimit = Integer.MAX_VALUE;
     private final Map<String, Instant> boots = new HashMap<>();
@@ -45,7 +49,13 @@ final class PowerJudge {
     /// The VMs whose host has probed them since their start.
     private final Set<String> probed = new HashSet<>();
 
-    PowerJudge(SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
+    PowerJudge(
+            SimulatedCluster cluster,
+            Layout layout,
+            DeclaredRoom room,
+            Health health,
+            Consumer<String> broken) {
+        this.room = room;
         this.cluster = cluster;
         this.layout = layout;
         this.health = health;
@@ -56,6 +66,7 @@ final class PowerJudge {
     void before(Event event) {
         switch (event.kind()) {
             case SHUT_DOWN_CLUSTER -> {
+                hasStartedWithoutHost = false;
                 ran = layout.singles().stream().filter(this::runs).toList();
                 cluster.hosts().stream()
                         .filter(it ->
@@ -101,6 +112,10 @@ final class PowerJudge {
                                     broken.accept(
                                             "%s is stopped before its dependant %s"
                                                     .formatted(resource, it.then())));
+        if (call.is(Task.START)
+                && cluster.hosts().stream()
+                        .anyMatch(it -> !it.isUp() || health.drained.contains(it.name())))
+            hasStartedWithoutHost = true;
         if (call.is(Task.STOP) || call.is(Task.MIGRATE_TO)) boots.remove(resource);
         if (call.is(Task.MONITOR) && !call.recurs() && cluster.running().runs(resource, host))
             probed.add(resource);
@@ -170,6 +185,12 @@ final class PowerJudge {
                                             && (!ran.containsAll(layout.singles())
                                                     || !health.failedOn.isEmpty()
                                                     || !health.undefined.isEmpty()))
+                    .unless(
+                            Exemption.NO_ROOM,
+                            () ->
+                                    hasStartedWithoutHost
+                                            && cluster.hosts().stream()
+                                                    .noneMatch(host -> room.fits(it, host.name())))
                     .orElse(() -> broken.accept(it + " does not return after the shutdown"));
     }
 

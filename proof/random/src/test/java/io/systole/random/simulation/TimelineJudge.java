@@ -229,14 +229,16 @@ final class TimelineJudge {
         return cluster.running().hosts(vm).isEmpty()
                 && cluster.hosts().stream()
                         .filter(SimulatedHost::isUp)
-                        .flatMap(it -> latest(vm, it.name()))
-                        .anyMatch(it ->
-                                it.exitCode() == ExitCode.NOT_RUNNING
-                                        ? health.hidden.contains(vm)
-                                                && it.note()
-                                                        instanceof
-                                                        AnnotatedStepNumber.Note.MigrationFailures
-                                        : it.hasFailed());
+                        .map(SimulatedHost::name)
+                        .anyMatch(
+                                host -> latest(vm, host).anyMatch(it -> isNoAnswer(vm, host, it)));
+    }
+
+    private boolean isNoAnswer(String vm, NodeName host, HistoryEntry entry) {
+        if (entry.exitCode() != ExitCode.NOT_RUNNING) return entry.hasFailed();
+        if (entry.note() instanceof AnnotatedStepNumber.Note.MigrationFailures)
+            return health.hidden.contains(vm);
+        return entry.hasFailed() && health.undefined.contains(new Health.Place(vm, host));
     }
 
     /// An unmanaged guest dies unseen with a host that shuts down in good order.
