@@ -289,7 +289,28 @@ final class StatusJudge {
                 .judge(
                         Promise.COMES_TO_REST,
                         cluster.isIdle() || cluster.transitions() - before <= MOST_TRANSITIONS / 4)
+                .unless(Exemption.FAILING_MIGRATION, this::isOnlyRetrying)
                 .orElse(() -> broken.accept("the cluster does not come to rest"));
+    }
+
+    /// Nothing is under way but a further attempt to migrate to a host that always refuses the VM.
+    private boolean isOnlyRetrying() {
+        var calls =
+                cluster.hosts().stream()
+                        .flatMap(it -> it.calls().stream())
+                        .map(SimulatedHost.Call::call)
+                        .filter(it -> !it.recurs())
+                        .toList();
+        return !calls.isEmpty()
+                && calls.stream()
+                        .allMatch(it ->
+                                it.is(Task.MIGRATE_TO)
+                                        && it.partner()
+                                                .filter(target ->
+                                                        health.incompatible.contains(
+                                                                new Health.Place(
+                                                                        it.resource(), target)))
+                                                .isPresent());
     }
 
     private boolean isMigratingLong() {
