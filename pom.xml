@@ -46,7 +46,7 @@
 
   <properties>
     <!-- The release. bin/version adds the commit, for all programs and packages. -->
-    <revision>0.9.0</revision>
+    <revision>0.10.0</revision>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
