@@ -110,9 +110,25 @@ class SchedulerFailureIT {
     @Test
     @Order(Integer.MAX_VALUE)
     void manyResourcesStartAtOnce() {
+        // An earlier test may have filled the disk for the inputs.
+        for (Host host : cluster.hosts()) host.attempt("umount --lazy /var/lib/pacemaker/pengine");
         var names = IntStream.rangeClosed(1, 80).mapToObj(n -> "many" + n).toList();
         cluster.add(names.stream().map(ConfigurationPart::dummy).toArray(ConfigurationPart[]::new));
         until("all run", () -> names.stream().noneMatch(name -> cluster.where(name).isEmpty()));
+
+        // From Pacemaker 3.0.1 on, a message above 128 KiB comes in parts.
+        Host dc = cluster.coordinator();
+        String sizes =
+                dc.run(
+                        """
+                        cibadmin --query | wc -c
+                        for input in $(ls -t /var/lib/pacemaker/pengine/pe-*.bz2 | head -5); do
+                            crm_simulate --xml-file $input --save-graph /tmp/graph >/dev/null; wc -c </tmp/graph
+                        done | sort -n | tail -1
+                        """);
+        assertTrue(sizes.lines().mapToInt(Integer::parseInt).allMatch(it -> it > 128 << 10), sizes);
+        String status = CommandLine.on(dc).type("status --format json").output();
+        assertTrue(status.contains("many80"), status);
     }
 
     @Test

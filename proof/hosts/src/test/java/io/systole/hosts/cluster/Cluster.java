@@ -52,6 +52,13 @@ public final class Cluster implements AutoCloseable {
         return hosts.startOutside(words);
     }
 
+    /// Boots a machine on the hosts' network that is not in the cluster.
+    public Host bootOutsider(String name) {
+        Host host = hosts.bootOutsider(name);
+        host.receive(Path.of(Cluster.class.getResource("/disk").getPath()), "/");
+        return host;
+    }
+
     public PowerSwitch power() {
         return power;
     }

@@ -24,6 +24,8 @@ public enum Software {
     /// Storage that hangs, or on which root is nobody.
     FUSE("bindfs", "bindfs"),
     IPMI("fence_ipmilan ipmi_sim ipmitool", "fence-agents openipmi ipmitool"),
+    /// With what the manual's tasks need beside it.
+    PCS("pcs corosync-qnetd corosync-qdevice nft", "pcs corosync-qnetd corosync-qdevice nftables"),
     SYSTEMD("systemctl systemd-socket-activate", "systemd"),
     NUT("upsmon upsd", "nut-client nut-server"),
     CURL("curl", "curl"),

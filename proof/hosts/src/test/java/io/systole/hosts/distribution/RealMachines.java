@@ -21,7 +21,7 @@ final class RealMachines implements ExecutionCondition {
         if (!Machine.Image.USER_MODE_LINUX.isMade())
             return disabled("machines need an image: run .ci/run machines as root");
         if (!Hosts.tree().equals(Path.of("/")))
-            return disabled("machines have Debian 13 anyway: run this test without on-debian-13");
+            return disabled("machines have Debian 13 anyway: run this test without on-debian 13");
         try {
             Packages.systole();
             return enabled("machines can be booted");

@@ -49,6 +49,22 @@ public final class SystemdHosts implements AutoCloseable {
         host.run(
                 "mkdir -p /shared/backup; ln -s /shared/backup /srv/backup; start-libvirt; "
                         + UNITS);
+        enable(host);
+    }
+
+    /// Reboots a machine with systemd, and with no service running.
+    public void rebootWithoutCluster(Host host) {
+        host.run(
+                "for unit in corosync pacemaker libvirtd libvirt-guests; do ln -sf /dev/null /etc/systemd/system/$unit.service; done");
+        enable(host);
+        host.cutPower();
+        host.boot();
+        until(
+                "systemd answers",
+                () -> host.attempt("systemctl is-active basic.target").succeeded());
+    }
+
+    private void enable(Host host) {
         try {
             controlGroups.add(Systemd.atNextBootOf(host));
         } catch (IOException e) {

@@ -70,6 +70,13 @@ public final class Hosts implements AutoCloseable {
         return hosts;
     }
 
+    /// Boots a machine with the next address, which is not among [#all] and ends with them.
+    public Host bootOutsider(String name) {
+        var host = new Host(name, hosts.size() + 1, pid);
+        host.boot();
+        return host;
+    }
+
     public Host named(String name) {
         return hosts.stream().filter(host -> host.name().equals(name)).findFirst().orElseThrow();
     }
