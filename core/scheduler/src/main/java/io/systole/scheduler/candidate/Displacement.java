@@ -145,7 +145,7 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
         return Optional.of(new Displacement(resource, node, others));
     }
 
-    /// Returns an instance of each needed clone of which none has found room, and such storage.
+    /// Returns an instance of each needed clone of which none has found room, and needed storage that has found none.
     private static List<Primitive> missingInstances(Set<Primitive> needed, PlanReview review) {
         var names = new HashSet<String>();
         return needed.stream()

@@ -68,7 +68,8 @@ final class DirectCauses {
                 replaced.add(difference.resource());
     }
 
-    /// Whether the resource leaves a drained host, because a more important one that is down needs its storage or promoted instance.
+    /// Whether a ban counts even on an unusable node, such as a drained one. It must be for a more important resource that is down, and the
+    /// banned one must get another node, or share its storage or promoted instance with that resource.
     private boolean givesWay(Primitive resource, DirectedMove.Spares purpose) {
         return purpose.isDown()
                 && purpose.other().top().priority() > resource.top().priority()

@@ -72,12 +72,11 @@ public final class PostponedRecoveries {
             if (vm.isVm() && !situation.of(vm).managed() && situation.of(vm).isActive())
                 for (PlannedAction candidate : plan.chosen())
                     if (takesDownDependency(candidate, vm, needs)
-                            && takesHealthyStorage(candidate, vm, running))
-                        postponed.add(candidate);
+                            && takesStorageInUse(candidate, vm, running)) postponed.add(candidate);
         return postponed;
     }
 
-    private static boolean takesHealthyStorage(
+    private static boolean takesStorageInUse(
             PlannedAction action, Primitive vm, RunningResources running) {
         var situation = running.situation();
         return action.primitive()
