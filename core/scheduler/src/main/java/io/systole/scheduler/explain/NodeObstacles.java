@@ -74,6 +74,7 @@ final class NodeObstacles {
         if (search.isNested() && primitive.targetRole() == Role.STOPPED) return found;
         // Why the node can't run any resource, such as a standby.
         found.addAll(search.unfit(node));
+        if (decided.situation.of(node).isDrained()) found.addAll(moreImportant(primitive, node));
         Stream.of(reportedDefect(primitive, node), lackOfMemory(primitive, node))
                 .flatMap(Optional::stream)
                 .map(it -> new Reason.HostUnfit(primitive.plainName(), node.name(), it).asLeaf())
@@ -104,6 +105,19 @@ final class NodeObstacles {
                 if (colocation.score().isMandatory())
                     found.addAll(primary(primitive, node, colocation));
         return found;
+    }
+
+    /// Names the resource that is down, and for which this one is banned from the node. A drain alone would not interrupt it.
+    private List<Cause> moreImportant(Primitive primitive, Node node) {
+        for (Holds.Ban ban : assignment.holds().bans())
+            if (ban.resource() == primitive
+                    && ban.node() == node
+                    && ban.reason() instanceof BanReason.Displaced(var purpose)
+                    && purpose.isDown())
+                return decided.higherPriority(purpose.other(), primitive, node).stream()
+                        .map(Reason::asLeaf)
+                        .toList();
+        return List.of();
     }
 
     /// Returns the defect that the host has reported for the resource, such as a missing disk, if the defect has kept the

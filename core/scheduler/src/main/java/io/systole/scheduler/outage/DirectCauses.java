@@ -60,7 +60,7 @@ final class DirectCauses {
             if (effect instanceof TicketEffect.Ban(var resource, _)) banned.add(resource);
         for (Holds.Ban ban : assignment.holds().bans())
             if (ban.reason() instanceof BanReason.Displaced(var purpose)
-                    && (assignment.of(ban.node()).isUsable() || givesWay(ban.resource(), purpose)))
+                    && (assignment.of(ban.node()).isUsable() || givesWay(ban, purpose)))
                 displaced.add(ban.resource());
         for (Difference difference : drift.differences())
             if (difference instanceof Difference.AgentChanged
@@ -68,14 +68,14 @@ final class DirectCauses {
                 replaced.add(difference.resource());
     }
 
-    /// Whether a ban counts even on an unusable node, such as a drained one. It must be for a more important resource that is down, and the
-    /// banned one must get another node, or share its storage or promoted instance with that resource.
-    private boolean givesWay(Primitive resource, DirectedMove.Spares purpose) {
-        return purpose.isDown()
-                && purpose.other().top().priority() > resource.top().priority()
-                && (assignment.node(resource).isPresent()
-                        || singlePrimaries(resource)
-                                .anyMatch(singlePrimaries(purpose.other()).toList()::contains));
+    /// Whether a ban counts although its node is drained. It must be for a more important resource that is down, and that shares its storage
+    /// or promoted instance with the banned one.
+    private boolean givesWay(Holds.Ban ban, DirectedMove.Spares purpose) {
+        return situation.of(ban.node()).isDrained()
+                && purpose.isDown()
+                && purpose.other().top().priority() > ban.resource().top().priority()
+                && singlePrimaries(ban.resource())
+                        .anyMatch(singlePrimaries(purpose.other()).toList()::contains);
     }
 
     private Stream<Resource> singlePrimaries(Primitive resource) {

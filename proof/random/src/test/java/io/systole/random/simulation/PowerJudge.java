@@ -207,11 +207,11 @@ final class PowerJudge {
         if (layout.hasUtilization()) health.banned.forEach(it -> needed.add(it.resource()));
         Predicate<NodeName> isLost =
                 host -> needed.stream().anyMatch(it -> isClosed.test(it, host));
-        return layout.hasUtilization()
+        boolean needsEveryHost =
+                layout.hasUtilization()
                         || layout.stopsOnDrain()
-                        || needed.stream().anyMatch(layout::hasPartner)
-                ? hosts.stream().anyMatch(isLost)
-                : hosts.stream().allMatch(isLost);
+                        || needed.stream().anyMatch(layout::hasPartner);
+        return needsEveryHost ? hosts.stream().anyMatch(isLost) : hosts.stream().allMatch(isLost);
     }
 
     private boolean hasFailed(String resource) {
