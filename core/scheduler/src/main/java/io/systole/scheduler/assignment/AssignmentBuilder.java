@@ -205,7 +205,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         return isHeld(resource)
                 && resource.primitives().stream()
                         .flatMap(it -> initialScores.holds().holdOf(it).stream())
-                        .anyMatch(it -> it.keepsRole(situation));
+                        .anyMatch(Hold::keepsRole);
     }
 
     /// Fixes a held resource on its node and in its role before anything else is placed, so that colocated resources
@@ -215,7 +215,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         Primitive resource = hold.resource();
         leaveOn(hold.node(), resource);
         Role role = situation.of(resource).role();
-        if (role == Role.PROMOTED && hold instanceof Hold it && it.keepsRole(situation))
+        if (role == Role.PROMOTED && hold instanceof Hold it && it.keepsRole())
             decideRole(resource, role);
         else if (nextRole(resource) == Role.STOPPED) decideRole(resource, Role.UNKNOWN);
         // If the resource is the connection to a remote node, that node counts as connected.

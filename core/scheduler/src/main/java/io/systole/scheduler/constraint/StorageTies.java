@@ -122,7 +122,7 @@ public final class StorageTies {
                 for (Node host : situation.nodes())
                     if (!isContradicted(it)
                             && !isColocated(it)
-                            && !mayServe(it, host)
+                            && (!mayServe(it, host) || hasFailedOn(it, List.of(host)))
                             && !situation.isActiveOn(it.user, host))
                         found.add(new Unserved(it.user, host, it.storage));
         return found;
@@ -250,13 +250,13 @@ public final class StorageTies {
                         .toList();
         return !hosts.isEmpty()
                 && (startsAfter(it, TieGraph.Tie::isMandatory)
-                        || (it.storage.targetRole() != Role.STOPPED
-                                && instances(it.storage)
-                                        .map(situation::of)
-                                        .noneMatch(copy ->
-                                                copy.failed()
-                                                        && !Collections.disjoint(
-                                                                copy.active(), hosts))));
+                        || (it.storage.targetRole() != Role.STOPPED && !hasFailedOn(it, hosts)));
+    }
+
+    private boolean hasFailedOn(Use it, List<Node> hosts) {
+        return instances(it.storage)
+                .map(situation::of)
+                .anyMatch(copy -> copy.failed() && !Collections.disjoint(copy.active(), hosts));
     }
 
     private boolean runsWithout(Use it) {

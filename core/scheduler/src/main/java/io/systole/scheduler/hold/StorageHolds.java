@@ -78,7 +78,8 @@ record StorageHolds(
         return bans;
     }
 
-    /// Keeps the VMs from moving to a copy that is not current. One that does not serve may read through a connected peer.
+    /// Keeps the VMs from moving to a copy that is not current, and from restarting on one that is disconnected.
+    /// One that does not serve may read through a connected peer.
     /// After a split brain no copy is known to be better, so one that is down may start on any.
     private List<Holds.Ban> fromStaleCopies(Replication replication) {
         var bans = new ArrayList<Holds.Ban>();
@@ -91,7 +92,8 @@ record StorageHolds(
                 if ((situation.isServing(vm)
                                 || copy == Replication.Copy.DISCONNECTED
                                 || (copy.isOld() && !isDown(vm)))
-                        && !activity.active().contains(node)
+                        && (!activity.active().contains(node)
+                                || (activity.failed() && copy == Replication.Copy.DISCONNECTED))
                         && !activity.requiredNode().equals(Optional.of(node)))
                     bans.add(new Holds.Ban(vm, node, new BanReason.StaleCopy(replication)));
             }
@@ -103,6 +105,17 @@ record StorageHolds(
         var activity = situation.of(resource);
         return activity.requiredNode().isEmpty()
                 && activity.active().stream().noneMatch(it -> situation.of(it).online());
+    }
+
+    /// The source of a resync need not stay promoted if no VM that needs it serves. Its VMs may then start on the other copy, which reads from it.
+    private boolean keepsRole(Replication replication, Set<String> users) {
+        return !replication.isBehind()
+                || replication.vms().isEmpty()
+                || situation.primitives().stream()
+                        .filter(it ->
+                                replication.vms().contains(it.id())
+                                        || (it.isVm() && users.contains(it.baseId())))
+                        .anyMatch(situation::isServing);
     }
 
     /// The users stay, too. Elsewhere they would depend on the link to this host.
@@ -118,9 +131,10 @@ record StorageHolds(
             for (Primitive copy : there) {
                 if (!copy.baseId().equals(replication.resource())) continue;
                 Set<String> users = needs.usersOf(copy, situation.inventory());
+                var reason = new HoldReason.LastCopy(replication, keepsRole(replication, users));
                 for (Primitive it : there)
                     if (it == copy || users.contains(it.baseId()))
-                        holds.add(running.hold(it, new HoldReason.LastCopy(replication)));
+                        holds.add(running.hold(it, reason));
             }
         }
         return holds;

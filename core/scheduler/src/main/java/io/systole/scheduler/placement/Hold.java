@@ -73,7 +73,7 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
                     "it migrates when %s has ended (if that is stuck, run on %s: %s)"
                             .formatted(job.describe(), node, job.abortCommand());
             case HoldReason.AwaitsStorage(var outage) -> outage.describe();
-            case HoldReason.LastCopy(var replication) -> replication.describe();
+            case HoldReason.LastCopy(var replication, _) -> replication.describe();
             case HoldReason.GivesWay(var work) -> work.describe() + " comes before its migration";
             case HoldReason.Plain.DRAIN_STAY -> node + " is drained, and on-drain is stay";
             case HoldReason.Plain.CANCELLED -> "its migration was cancelled";
@@ -89,14 +89,8 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
         };
     }
 
-    /// Whether a promoted resource also keeps its role. The source of a resync need not if all its VMs are down: they may start on
-    /// the other copy, which reads from it.
-    public boolean keepsRole(Situation situation) {
-        return !(reason instanceof HoldReason.LastCopy(var it)
-                && it.isBehind()
-                && !it.vms().isEmpty()
-                && it.vms().stream()
-                        .flatMap(id -> situation.inventory().resource(id).stream())
-                        .noneMatch(vm -> situation.isServing((Primitive) vm)));
+    /// Whether a promoted resource also keeps its role.
+    public boolean keepsRole() {
+        return !(reason instanceof HoldReason.LastCopy it) || it.keepsRole();
     }
 }

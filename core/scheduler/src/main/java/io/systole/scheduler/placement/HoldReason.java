@@ -57,7 +57,9 @@ public sealed interface HoldReason {
     record AwaitsStorage(StorageOutage outage) implements HoldReason {}
 
     /// It is the last current copy of replicated storage, or needs that.
-    record LastCopy(Replication replication) implements HoldReason {}
+    ///
+    /// @param keepsRole whether a promoted copy also stays promoted
+    record LastCopy(Replication replication, boolean keepsRole) implements HoldReason {}
 
     /// Its migration is left for a later transition.
     record GivesWay(UrgentWork work) implements HoldReason {}
@@ -106,7 +108,7 @@ public sealed interface HoldReason {
     default Optional<String> awaited() {
         return switch (this) {
             case AwaitsJob _ -> Optional.of("a backup or block job");
-            case LastCopy(var it) when it.isBehind() ->
+            case LastCopy(var it, _) when it.isBehind() ->
                     Optional.of("the resync of " + it.resource());
             default -> Optional.empty();
         };

@@ -59,6 +59,7 @@ class ScriptsTest {
                     TIE_TO_STORAGE              | drain-keeps-a-vm-with-untied-storage | stop of disk beneath web
                     KEEP_LAST_COPY              | no-migration-to-a-disconnected-primary | web migrates to old data
                     KEEP_LAST_COPY              | no-start-on-a-disconnected-primary | web starts on old data
+                    KEEP_LAST_COPY              | no-restart-in-place-on-a-disconnected-copy | starts on old data
                     KEEP_LAST_COPY              | drain-waits-for-a-resync | the only current copy of r# is stopped
                     AWAIT_SERVICE_IN_BACKGROUND | recovery-does-not-wait-for-a-service | the start of db blocks the cluster
                     """)
