@@ -43,6 +43,9 @@ final class DependencyJudge {
     /// The stops that have been called, and have yet to take effect.
     private final Set<Health.Place> stopping = new HashSet<>();
 
+    /// Where the cluster has called a start, and no stop since.
+    private final Set<Health.Place> neverStopped = new HashSet<>();
+
     DependencyJudge(
             SimulatedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
         this.cluster = cluster;
@@ -101,11 +104,18 @@ final class DependencyJudge {
         boolean isUnseen =
                 layout.disks().stream().anyMatch(disk -> disk.resource().equals(it.first()))
                         && health.everFaulty.contains(it.first())
-                        && !health.everFailed.contains(it.first());
+                        && (!health.everFailed.contains(it.first()) || hasVanishedBeneath(it));
         return (isUnseen || health.erased.contains(it.first()))
                 && (!Dependency.in(cluster.document()).contains(it)
                         || ResourceSettings.value(cluster.document(), it.then(), "on-move")
                                 .equals(Optional.of("keep")));
+    }
+
+    /// The storage is gone from the VM's host, although the cluster has not stopped it there, as it would after a failure that it has seen.
+    private boolean hasVanishedBeneath(Dependency it) {
+        return cluster.running().hosts(it.then()).stream()
+                .filter(host -> !cluster.running().runs(it.first(), host))
+                .anyMatch(host -> neverStopped.contains(new Health.Place(it.first(), host)));
     }
 
     private boolean isBelieved(Dependency.OnAny dependency) {
@@ -129,7 +139,12 @@ final class DependencyJudge {
     }
 
     void called(AgentCall call, NodeName host) {
-        if (call.is(Task.STOP)) stopping.add(new Health.Place(call.resource(), host));
+        var here = new Health.Place(call.resource(), host);
+        if (call.is(Task.START)) neverStopped.add(here);
+        if (call.is(Task.STOP)) {
+            stopping.add(here);
+            neverStopped.remove(here);
+        }
         for (Dependency.OnAny it : layout.redundantDependencies())
             if (call.is(Task.START) && it.firsts().contains(call.resource())) {
                 if (believed.stream()

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -19,6 +20,10 @@ import java.util.stream.Collectors;
 ///
 /// @param pace selects how long each VM needs to migrate; the line `pace N`, unless it is 0
 record Script(Element configuration, long pace, List<Event> events) {
+    /// Without these events a judge would find the same for another cause: the cluster lacks the reports or the time.
+    private static final Set<Event.Kind> PREMISES =
+            Set.of(Event.Kind.REPORT_FACTS, Event.Kind.SUPERVISE, Event.Kind.RECOVER);
+
     private static final String SEPARATOR = "\n----\n";
     private static final String PACE = "pace ";
 
@@ -92,7 +97,8 @@ record Script(Element configuration, long pace, List<Event> events) {
         for (int length = Integer.highestOneBit(events.size()); length > 0; length /= 2)
             for (int at = shortest.events.size() - length; at >= 0; at -= length) {
                 var fewer = new ArrayList<>(shortest.events);
-                fewer.subList(at, at + length).clear();
+                if (!fewer.subList(at, at + length).removeIf(it -> !PREMISES.contains(it.kind())))
+                    continue;
                 var candidate = new Script(configuration, pace, fewer);
                 if (fails.test(candidate)) shortest = candidate;
             }

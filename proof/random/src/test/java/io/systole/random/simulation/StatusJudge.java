@@ -280,7 +280,12 @@ final class StatusJudge {
 
     void recover() {
         int before = cluster.transitions();
-        for (int minute = 0; minute < RECOVERY.toMinutes() || isMigratingLong(); minute++) {
+        // The last steps of a migration may follow in the minute after its copying.
+        boolean wasMigrating = false;
+        for (int minute = 0;
+                minute < RECOVERY.toMinutes() || wasMigrating || isMigratingLong();
+                minute++) {
+            wasMigrating = isMigratingLong();
             pass.accept(Duration.ofMinutes(1));
             if (cluster.transitions() - before > MOST_TRANSITIONS)
                 broken.accept("the cluster does not come to rest");

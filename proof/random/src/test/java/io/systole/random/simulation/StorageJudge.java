@@ -185,7 +185,9 @@ final class StorageJudge {
     /// No VM starts on a copy that has missed writes, while the copy that has them is running.
     void starts(Layout.Disk disk, NodeName host, Instant plannedAt) {
         String resource = disk.resource();
-        if (!plannedAt.isAfter(staleSince) || cluster.storage().isAhead(resource, host)) return;
+        if (!plannedAt.isAfter(staleSince)
+                || !cluster.running().runs(resource, host)
+                || cluster.storage().isAhead(resource, host)) return;
         for (NodeName other : cluster.running().hosts(resource))
             if (cluster.storage().isAhead(resource, other)
                     && cluster.storage().isCut(resource, host, other)
