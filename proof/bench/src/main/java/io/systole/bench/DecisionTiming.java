@@ -18,12 +18,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Times the daemon's decisions under `continuity`, without reading the CIB: `DecisionTiming HOSTS VMS SECONDS [FORMER]`. It prints the
-/// median of each in milliseconds. The cases take turns, and half of the time is for warming up. `FORMER` is a directory with the jars of an
+/// median of each in milliseconds, and the median ratios. The cases take turns, and half of the time is for warming up. `FORMER` is a directory with the jars of an
 /// earlier build, whose decisions are timed in the same turns.
 ///
 /// - `drain`: the generated cluster, in which one host is drained.
@@ -53,13 +56,32 @@ public final class DecisionTiming {
                     .forEach((name, it) -> cases.put(name + ", former", (LongSupplier) it));
         long half = Long.parseLong(arguments[2]) * 500_000_000L;
         time(cases, half);
-        time(cases, half)
-                .forEach((name, nanos) ->
-                        System.out.printf(
-                                "%-13s %7.1f ms, %d starts%n",
-                                name,
-                                nanos.stream().sorted().toList().get(nanos.size() / 2) / 1e6,
-                                cases.getOrDefault(name, () -> 0).getAsLong()));
+        var times = time(cases, half);
+        times.forEach((name, nanos) ->
+                System.out.printf(
+                        "%-13s %7.1f ms, %d starts%n",
+                        name,
+                        median(nanos.stream().mapToDouble(it -> it / 1e6)),
+                        cases.getOrDefault(name, () -> 0).getAsLong()));
+        for (String name : List.of("drain", "loss", "room"))
+            printRatio(times, name, name + ", former");
+        printRatio(times, "room", "loss");
+    }
+
+    /// Compares the two within each turn, because the machine's speed varies from turn to turn.
+    private static void printRatio(Map<String, List<Long>> times, String name, String other) {
+        List<Long> these = times.get(name);
+        List<Long> those = times.get(other);
+        if (these == null || those == null) return;
+        var ratios =
+                IntStream.range(0, these.size())
+                        .mapToDouble(turn -> (double) these.get(turn) / those.get(turn));
+        System.out.printf("%s / %s: %.2f in %d turns%n", name, other, median(ratios), these.size());
+    }
+
+    private static double median(DoubleStream values) {
+        double[] sorted = values.sorted().toArray();
+        return sorted[sorted.length / 2];
     }
 
     /// Returns the decisions by name. It is public for the call across class loaders.
@@ -93,10 +115,13 @@ public final class DecisionTiming {
                         .invoke(null, hosts, vms);
     }
 
-    private static Map<String, List<Long>> time(Map<String, LongSupplier> cases, long nanos) {
+    private static Map<String, List<Long>> time(
+            SequencedMap<String, LongSupplier> cases, long nanos) {
         var times = new LinkedHashMap<String, List<Long>>();
-        for (long end = System.nanoTime() + nanos; System.nanoTime() < end; )
-            cases.forEach((name, decision) -> {
+        // The order alternates, since it is an advantage to follow the same case.
+        var turn = cases;
+        for (long end = System.nanoTime() + nanos; System.nanoTime() < end; turn = turn.reversed())
+            turn.forEach((name, decision) -> {
                 // Otherwise a case would pay for the garbage of the one before it.
                 System.gc();
                 long start = System.nanoTime();
