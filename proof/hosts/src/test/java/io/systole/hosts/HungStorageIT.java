@@ -84,12 +84,15 @@ class HungStorageIT {
     @Test
     @Order(2)
     void onOneHostItsGuestLeaves() {
-        // Each of these operations runs into its timeout.
+        // Each of these operations runs into its timeout. A host that rebooted would have a sound
+        // mount,
+        // and might get the guest back.
         cluster.host("xen1")
                 .run(
                         """
                         cibadmin --modify --xml-text '<op id="storage-monitor" interval="5s" timeout="15s"/>'
                         crm_attribute --type op_defaults --name timeout --update 30s
+                        crm_attribute --name stonith-action --update off
                         """);
         cluster.untilIdle();
         var watch = cluster.watch();
