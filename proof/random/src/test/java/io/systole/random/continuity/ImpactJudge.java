@@ -325,7 +325,10 @@ final class ImpactJudge {
         Optional<Necessity> planned = Optional.empty();
         for (var need : needs.of(resource)) {
             var lost = new ArrayList<Primitive>();
-            for (Primitive one : need.of()) if (isUnavailable(one)) lost.add(one);
+            // Beside one that boots, an alternative whose own start has to wait is of no help.
+            boolean isAnyStarting = need.of().stream().anyMatch(this::isStarting);
+            for (Primitive one : need.of())
+                if (isUnavailable(one) || (isAnyStarting && !facts.runs(one))) lost.add(one);
             if (need.of().size() - lost.size() >= need.atLeast()) continue;
             boolean starts = lost.stream().anyMatch(this::isStarting);
             if (starts) return Optional.of(Necessity.DEPENDENCY_STARTS);
