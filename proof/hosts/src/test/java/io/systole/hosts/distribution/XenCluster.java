@@ -4,12 +4,14 @@ import static io.systole.hosts.distribution.MachineCluster.sideBySide;
 import static io.systole.hosts.machine.Machine.Image.XEN;
 
 import io.systole.hosts.cluster.Await;
+import io.systole.hosts.cluster.WebClient;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.machine.Hosts;
 import io.systole.hosts.machine.Machine;
 import io.systole.hosts.machine.PowerSwitch;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,10 +45,12 @@ final class XenCluster implements AutoCloseable {
                                 + String.join(" ", disks));
         sideBySide(hardware.all(), host -> install(host, systole));
         for (Host host : hardware.all()) machines.add(Machine.switchOn(host, XEN, 0));
-        onEachHost(host -> {
-            until(host + " boots", () -> host.attempt("true").succeeded());
-            host.run("systemctl is-system-running --wait || ! systemctl --failed");
-        });
+        sideBySide(
+                machines,
+                host -> {
+                    until(host + " boots", () -> host.attempt("true").succeeded());
+                    host.run("systemctl is-system-running --wait || ! systemctl --failed");
+                });
     }
 
     private static void install(Host host, Path systole) {
@@ -89,13 +93,25 @@ final class XenCluster implements AutoCloseable {
         return List.copyOf(machines);
     }
 
+    /// Leaves out a host that is off.
     void onEachHost(Consumer<Machine> step) {
-        sideBySide(machines, step);
+        sideBySide(machines.stream().filter(Machine::isOn).toList(), step);
     }
 
     /// The file that is `/dev/disk/by-id/NAME` on both machines.
     Path disk(String name) {
         return hardware.shared().resolve("disks").resolve(name);
+    }
+
+    /// Starts a client that is on the machines' network, and on none of them.
+    WebClient clientOf(String address) {
+        try {
+            return new WebClient(
+                    hardware.startOutside(
+                            WebClient.command(Duration.ofSeconds(10), List.of(address))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     List<PowerSwitch.Fencing> fencings() {
@@ -139,7 +155,7 @@ final class XenCluster implements AutoCloseable {
     }
 
     void endThrottle(Machine target) {
-        target.hardware().attempt("tc qdisc delete dev machine root");
+        if (target.isOn()) target.hardware().attempt("tc qdisc delete dev machine root");
     }
 
     void until(String what, BooleanSupplier condition) {

@@ -3,32 +3,66 @@ package io.systole.hosts.distribution;
 import static io.systole.hosts.cluster.Await.until;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.hosts.cluster.WebClient;
 import io.systole.hosts.machine.Machine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A paravirtualized guest of `make-xen-image`. It serves HTTP, and is judged by the boot id and the count that it writes to its disk.
+/// A paravirtualized guest of `make-xen-image`. It is judged by the boot id and the count that it writes to its disk, and by
+/// a client that asks it for that id all the time.
 final class XenGuest {
     private record Tick(String boot, long count) {}
 
     private static final Pattern TICK = Pattern.compile("([-\\p{XDigit}]{36}) (\\d+)\n");
 
+    /// For the last phase of a migration. It is half a minute by the machines' clocks, and less than a boot takes.
+    private static final Duration LONGEST_SILENCE = Duration.ofMinutes(2);
+
+    private final XenCluster cluster;
     private final String name;
     private final Path disk;
-    private final String firstBoot;
+    private final WebClient client;
+    private final List<String> boots = new ArrayList<>();
 
     private XenGuest(XenCluster cluster, String name) {
+        this.cluster = cluster;
         this.name = name;
         this.disk = cluster.disk(name);
-        cluster.until(name + " has booted", () -> read(disk).isPresent());
-        this.firstBoot = tick().boot();
+        this.client = cluster.clientOf(address(name));
+        untilBooted();
+    }
+
+    /// Waits for its next boot, and until that answers the client.
+    void untilBooted() {
+        cluster.until(name + " has booted", this::hasBootedAgain);
+        boots.add(tick().boot());
+        untilAnswers();
+        forgetSilence();
+    }
+
+    boolean hasBootedAgain() {
+        return read(disk).filter(it -> !boots.contains(it.boot())).isPresent();
+    }
+
+    void untilAnswers() {
+        Instant now = Instant.now();
+        cluster.until(name + " answers", () -> client.hasAnsweredSince(address(name), now));
+    }
+
+    void forgetSilence() {
+        var _ = client.takeLongestSilence(address(name));
     }
 
     /// Defines a guest on one host, and starts it with `xl` alone.
@@ -96,15 +130,18 @@ final class XenGuest {
         return "http://%s/".formatted(address(name));
     }
 
-    /// Waits until it counts on. It must still be in its first boot, and say so over the network, too.
-    void assertUninterrupted(Machine askedFrom) {
+    /// Waits until it counts on, and answers. It must not have booted unexpectedly, nor have left its client waiting since the last call.
+    void assertUninterrupted() {
         long before = tick().count();
         until(name + " counts", () -> tick().count() != before);
-        assertEquals(firstBoot, tick().boot(), "the boot id on the disk of " + name);
+        assertEquals(boots.getLast(), tick().boot(), "the boot id on the disk of " + name);
+        untilAnswers();
         assertEquals(
-                firstBoot,
-                askedFrom.hardware().run("curl --silent --show-error --max-time 60 " + url()),
-                "the boot id that %s serves".formatted(name));
+                boots, client.boots(address(name)), "the boots that have answered for " + name);
+        Duration silence = client.takeLongestSilence(address(name));
+        String text = "%s was silent for at most %d s".formatted(name, silence.toSeconds());
+        cluster.note(text);
+        assertTrue(silence.compareTo(LONGEST_SILENCE) < 0, text);
     }
 
     private Tick tick() {

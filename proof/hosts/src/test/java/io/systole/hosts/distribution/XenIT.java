@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Machine;
+import io.systole.hosts.machine.PowerSwitch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,8 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// The founding story on real Xen, with the package and `systoled`: two guests, of which one depends on the other, outlast the
-/// maintenance of both hosts, and migrations that go wrong. Each test begins where the one before has ended. Each host needs a core.
+/// The founding story on real Xen, with the package and `systoled`: two guests, of which one depends on the other, answer a client
+/// through the maintenance of both hosts and through migrations that go wrong, and come back after a host's loss. Each test begins where the
+/// one before has ended. Each host needs a core.
 @RealHosts({GUESTS, IPMI, CURL})
 @EnabledIfSystemProperty(
         named = "it.test",
@@ -42,11 +44,14 @@ class XenIT {
     private static final Pattern PROGRESS =
             Pattern.compile("domU1 .*migrating to xen2 .* [1-9]\\d? %");
 
+    private static final Pattern UNHEALTHY = Pattern.compile("\\A.*domU1.* unhealthy");
+
     private static XenCluster cluster;
     private static Machine xen1;
     private static Machine xen2;
     private static XenGuest domU1;
     private static XenGuest domU2;
+    private static List<String> lostHosts = List.of();
 
     @BeforeAll
     static void start() throws IOException {
@@ -72,9 +77,10 @@ class XenIT {
     }
 
     @AfterEach
-    void noHostWasFenced() {
+    void onlyALostHostWasFenced() {
         cluster.endThrottle(xen2);
-        assertEquals(List.of(), cluster.fencings());
+        assertEquals(
+                lostHosts, cluster.fencings().stream().map(PowerSwitch.Fencing::host).toList());
     }
 
     @Test
@@ -89,6 +95,22 @@ class XenIT {
 
     @Test
     @Order(2)
+    void theRegularCheckNoticesAGuestThatDoesNotAnswer() {
+        String link = "ip link set vif$(xl domid domU1).0 ";
+        xen1.run(link + "down");
+        try {
+            cluster.until("status names domU1", () -> UNHEALTHY.matcher(status(xen2)).find());
+        } finally {
+            xen1.run(link + "up");
+        }
+        cluster.until("the report has ended", () -> !UNHEALTHY.matcher(status(xen2)).find());
+        domU1.untilAnswers();
+        domU1.forgetSilence();
+        assertRun(Map.of(domU1, xen1, domU2, xen2));
+    }
+
+    @Test
+    @Order(3)
     void aMigrationShowsItsProgressAndIsCancelled() {
         cluster.throttle(xen1, xen2);
         cluster.systole(xen1, "drain xen1 --no-wait");
@@ -107,7 +129,7 @@ class XenIT {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void aDrainWhoseReceiverIsKilledEndsByItself() {
         cluster.throttle(xen1, xen2);
         cluster.systole(xen1, "drain xen1 --no-wait");
@@ -128,14 +150,14 @@ class XenIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void theFirstHostIsRefilled() {
         cluster.systole(xen1, "undrain xen1");
         assertRun(Map.of(domU1, xen1, domU2, xen2));
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void theSecondHostIsDrainedAndRefilled() {
         cluster.systole(xen2, "drain xen2");
         assertRun(Map.of(domU1, xen1, domU2, xen1));
@@ -144,7 +166,7 @@ class XenIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void guestsOfLibvirtOutlastADrain() {
         // They would migrate, too, which takes minutes.
         cluster.systole(xen1, "stop domU1 --yes");
@@ -156,6 +178,45 @@ class XenIT {
         cluster.systole(xen2, "depend domU4 --on domU3");
         cluster.systole(xen1, "drain xen1");
         assertRun(Map.of(domU3, xen2, domU4, xen2));
+
+        cluster.systole(xen1, "stop domU3 --yes");
+        cluster.systole(xen1, "undrain xen1");
+        cluster.systole(xen1, "start domU1");
+        domU1.untilBooted();
+        domU2.untilBooted();
+    }
+
+    @Test
+    @Order(8)
+    void aLostHostIsFencedAndTheDependantFollowsItsGuest() {
+        Machine lost = domains(xen1).contains("domU1") ? xen1 : xen2;
+        Machine other = lost == xen1 ? xen2 : xen1;
+        lostHosts = List.of(lost.name());
+        // Its guest still writes to the shared disk.
+        lost.hardware().unplug();
+
+        until(
+                lost + " is fenced",
+                Duration.ofSeconds(1),
+                Duration.ofMinutes(20),
+                () -> {
+                    boolean isStarted = domU1.hasBootedAgain();
+                    boolean isOn = lost.isOn();
+                    assertFalse(isStarted && isOn, "domU1 runs twice");
+                    return !isOn;
+                });
+        cluster.note(lost + " is fenced");
+        domU1.untilBooted();
+        assertFalse(domU2.hasBootedAgain(), "domU2 has not waited until domU1 answers");
+        domU2.untilBooted();
+        cluster.systole(other, "wait");
+        assertRun(Map.of(domU1, other, domU2, other));
+    }
+
+    private static String status(Machine host) {
+        String status = host.attempt("systole status").output();
+        assertTrue(status.contains("xen1"), status);
+        return status;
     }
 
     private static void untilDomU1IsReceived() {
@@ -172,9 +233,9 @@ class XenIT {
                                 .collect(toSet()),
                         domains(host),
                         "the domains on " + host));
-        String status = xen1.run("crm_mon --one-shot");
+        String status = places.values().iterator().next().run("crm_mon --one-shot");
         places.forEach((guest, host) -> {
-            guest.assertUninterrupted(host);
+            guest.assertUninterrupted();
             assertTrue(
                     Pattern.compile(guest + "\\s.*Started " + host).matcher(status).find(), status);
         });
