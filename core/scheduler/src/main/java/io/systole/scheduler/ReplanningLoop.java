@@ -46,6 +46,7 @@ import java.util.stream.Stream;
 ///    first candidate, too.
 ///
 /// Finally [TargetRotation], [PostponedMigrations], [AwaitedJobs] and [MemoryReview] may change the best plan, provided that its cost does not rise.
+/// If a drain then lacks room, all is repeated without the resources that wait for an operator.
 ///
 /// Of a [CandidatePlan], `analysis()` is the whole plan with its interruptions, and `feasible()` leaves out the actions
 /// that could never begin. An *avoidable loss* is a resource that is interrupted or left down, but that another placement
@@ -89,6 +90,13 @@ final class ReplanningLoop {
     /// Plans all candidates, and returns the best one after the final changes.
     Result cheapest() {
         Holds standing = holdPlanner.standingHolds();
+        Result best = finalFrom(standing);
+        if (best.plan().holds().all().isEmpty()) return best;
+        List<Holds.Ban> bans = RoomCandidates.blockedBeforeDrain(review(best));
+        return bans.isEmpty() ? best : best.orCheaper(finalFrom(standing.withBans(bans)));
+    }
+
+    private Result finalFrom(Holds standing) {
         Result best = withFreeRoomUsed(cheapestFrom(standing));
         if (policy.has(Behavior.TRY_TARGETS_IN_TURN)) best = withTargetsInTurn(best);
         if (policy.has(Behavior.RECOVER_BEFORE_MIGRATING))

@@ -160,7 +160,7 @@ public record Displacement(Primitive resource, Node node, List<Primitive> others
     }
 
     /// Returns all that the resource may need, also indirectly.
-    private static Set<Primitive> neededBy(Primitive resource, PlanReview review) {
+    static Set<Primitive> neededBy(Primitive resource, PlanReview review) {
         var found = new LinkedHashSet<Primitive>();
         var open = new ArrayList<>(List.of(resource));
         while (!open.isEmpty()) {

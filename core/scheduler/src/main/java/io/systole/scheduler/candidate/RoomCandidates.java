@@ -18,6 +18,7 @@ import io.systole.scheduler.replanning.PlanReview;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Proposes fixed placements and bans for alternative plans, when a plan leaves a resource without enough capacity.
 /// `ReplanningLoop` plans with each proposal, and keeps the new plan if it costs less. *Room* is the free utilization
@@ -124,8 +125,7 @@ public final class RoomCandidates {
     public static List<Primitive> heldDespiteRoom(PlanReview review) {
         var nodes = new AvailableNodes(review);
         return review.holds().inPlace().stream()
-                .filter(it ->
-                        it.reason() instanceof HoldReason.LacksRoom && it.resource().isMigratable())
+                .filter(it -> lacksTarget(it) && !(it.reason() instanceof HoldReason.LacksMemory))
                 .map(Hold::resource)
                 .filter(vm ->
                         review.situation().nodes().stream()
@@ -133,26 +133,57 @@ public final class RoomCandidates {
                 .toList();
     }
 
+    private static boolean lacksTarget(Hold hold) {
+        return hold.resource().isMigratable()
+                && (hold.reason() instanceof HoldReason.LacksRoom
+                        || hold.reason() instanceof HoldReason.LacksMemory
+                        || hold.reason() instanceof HoldReason.NoFitHost);
+    }
+
+    /// Returns bans for the resources that have a node although they can't start before an operator acts, if a VM lacks a target.
+    public static List<Holds.Ban> blockedBeforeDrain(PlanReview review) {
+        if (review.holds().inPlace().stream().noneMatch(RoomCandidates::lacksTarget))
+            return List.of();
+        var situation = review.situation();
+        Predicate<Primitive> awaitsOperator =
+                it ->
+                        !situation.isServing(it)
+                                && (it.targetRole() == Role.STOPPED || !situation.of(it).managed());
+        return bansFromAll(
+                it ->
+                        !situation.of(it).isActive()
+                                && waitsOnItsNode(it, review.analysis())
+                                && Displacement.neededBy(it, review).stream()
+                                        .anyMatch(awaitsOperator),
+                review);
+    }
+
     /// Returns the present holds, plus bans for the resources that were given room although they can't start.
     public static Holds withUnusedRoomFreed(PlanReview review) {
         var analysis = review.analysis();
         if (awaitsProbes(analysis)) return analysis.assignment().holds();
-        var situation = analysis.situation();
-        var bans = new ArrayList<Holds.Ban>();
-        for (Primitive it : situation.primitives())
-            if (hasUnusedRoom(it, analysis))
-                for (Node node : situation.nodes())
-                    bans.add(new Holds.Ban(it, node, new BanReason.CannotStart()));
+        var bans =
+                bansFromAll(
+                        it -> !it.utilization().isEmpty() && waitsOnItsNode(it, analysis), review);
         return analysis.assignment()
                 .holds()
                 .without(bans.stream().map(Holds.Ban::resource).distinct().toList())
                 .withBans(bans);
     }
 
-    /// Whether a resource that is down, or is stopped, takes capacity on its assigned node, although the plan has no start for it.
-    private static boolean hasUnusedRoom(Primitive resource, ImpactAnalysis analysis) {
-        return !resource.utilization().isEmpty()
-                && (!analysis.situation().of(resource).isActive() || analysis.interrupts(resource))
+    private static List<Holds.Ban> bansFromAll(
+            Predicate<Primitive> cannotStart, PlanReview review) {
+        var bans = new ArrayList<Holds.Ban>();
+        for (Primitive it : review.situation().primitives())
+            if (cannotStart.test(it))
+                for (Node node : review.situation().nodes())
+                    bans.add(new Holds.Ban(it, node, new BanReason.CannotStart()));
+        return bans;
+    }
+
+    /// Whether a resource that is down, or is stopped, has a node, although the plan has no start for it.
+    private static boolean waitsOnItsNode(Primitive resource, ImpactAnalysis analysis) {
+        return (!analysis.situation().of(resource).isActive() || analysis.interrupts(resource))
                 && analysis.assignment().node(resource).isPresent()
                 && !analysis.starts(resource);
     }

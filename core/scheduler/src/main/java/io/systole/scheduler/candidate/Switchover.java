@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /// Proposes to move a promoted instance, or storage, that is held for less important VMs than one that is down, and may not run beside it. Those
-/// give way. A VM that a drain has stopped is no reason for that.
+/// give way. A VM that a drain has stopped is no reason for that, nor is one that may yet be found there.
 public final class Switchover {
     private Switchover() {}
 
@@ -34,6 +34,7 @@ public final class Switchover {
             for (Primitive down : users) {
                 if (running.contains(down)
                         || review.assignment().node(down).isPresent()
+                        || review.analysis().plans(down, it -> it.isProbe() && it.isOn(host))
                         || (isDrained && down.onDrain() == OnDrain.STOP)
                         || (isStorage
                                 && !isDrained

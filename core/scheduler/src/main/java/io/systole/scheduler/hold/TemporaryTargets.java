@@ -15,10 +15,12 @@ import java.util.Optional;
 /// The VM must migrate live and have no mandatory colocation. A node is never chosen if it has a resource that the VM must avoid.
 record TemporaryTargets(PlanReview review, AvailableNodes nodes) {
     /// Prefers a resource that can stay on the third node, because that suits it as well as its target. Another might be sent
-    /// on again and again, while those in its way choose the node that it has just reached.
+    /// on again and again, while those in its way choose the node that it has just reached. Later calls don't use the same room.
     Optional<DirectedMove> bestOf(List<Primitive> resources) {
         var moves = resources.stream().flatMap(it -> of(it).stream()).toList();
-        return moves.stream().filter(this::isFinal).findFirst().or(moves.stream()::findFirst);
+        var best = moves.stream().filter(this::isFinal).findFirst().or(moves.stream()::findFirst);
+        best.ifPresent(it -> nodes.reserve(it.resource(), it.node()));
+        return best;
     }
 
     private boolean isFinal(DirectedMove move) {

@@ -6,6 +6,7 @@ import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.situation.MeasuredMemory;
@@ -82,14 +83,21 @@ public final class MemoryReview {
                 && source.isClean()
                 && !memory.mayOverfill(vm)
                 && !followsPartner(vm)
-                && !runsWithoutPartner(vm);
+                && !lacksPartnerAtHome(vm);
     }
 
-    private boolean runsWithoutPartner(Primitive vm) {
+    /// Whether the VM must run with a clone that has no instance on its host, or only a failed one.
+    private boolean lacksPartnerAtHome(Primitive vm) {
         Node home = situation.currentNode(vm).orElseThrow();
         return analysis.constraints().primaries(vm).stream()
                 .filter(it -> it.score().isInfinity() && it.primary() instanceof Clone)
-                .anyMatch(it -> !situation.isActiveOn(it.primary(), home));
+                .anyMatch(it -> !servesOn(it.primary(), home));
+    }
+
+    private boolean servesOn(Resource clone, Node host) {
+        var there =
+                clone.primitives().stream().filter(it -> situation.isActiveOn(it, host)).toList();
+        return !there.isEmpty() && there.stream().noneMatch(it -> situation.of(it).failed());
     }
 
     /// Whether the VM must run with a resource that is on its target already, or on its way there.

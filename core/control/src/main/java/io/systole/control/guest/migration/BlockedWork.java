@@ -141,10 +141,20 @@ final class BlockedWork {
         };
     }
 
-    /// Returns whether a resource has failed. Its recovery may be missing from the plan until the probes have found a dependant.
-    private static boolean hasFailure(Schedule plan) {
-        return plan.explanation().observation().primitives().stream()
-                .anyMatch(it -> it.failed() && it.managed());
+    /// Returns whether a resource has failed, or was lost with its host. Its recovery may be missing from the plan until the probes have
+    /// found a dependant.
+    private boolean hasFailure(Schedule plan) {
+        var now = plan.explanation().observation().primitives();
+        Set<String> active =
+                now.stream()
+                        .filter(it -> !it.nodes().isEmpty())
+                        .map(PrimitiveState::id)
+                        .collect(Collectors.toSet());
+        return now.stream().anyMatch(it -> it.failed() && it.managed())
+                || first.observe().primitives().stream()
+                        .filter(it -> it.managed() && !it.disabled() && !active.contains(it.id()))
+                        .flatMap(it -> it.nodes().stream())
+                        .anyMatch(it -> !CibValues.isOnline(latest.document(), it));
     }
 
     /// Returns whether the resource was meant to run when the migrations began. Otherwise an operator has just added or enabled
