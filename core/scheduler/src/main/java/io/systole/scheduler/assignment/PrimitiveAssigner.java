@@ -124,7 +124,7 @@ final class PrimitiveAssigner {
                 && context.inventory.options().countsCapacity();
     }
 
-    /// Adds the preferences of the colocation's dependent to the scores of its primary, unless they would leave no node.
+    /// Adds the preferences of the colocation's dependent to the scores of its primary, unless they would leave no fit node with room.
     private void addPreferences(Primitive primitive, Colocation colocation) {
         if (!context.influence.affectsPrimary(colocation)) return;
         NodeScores before = builder.scores(primitive);
@@ -138,7 +138,17 @@ final class PrimitiveAssigner {
                         ? it -> hasFreeNode(primitive, it)
                         : it -> hasNodeLeft(primitive, it, colocation);
         boolean takesLastRoom = needsRoom && !leavesRoom.test(after) && leavesRoom.test(before);
-        if (!takesLastRoom) builder.changeScores(primitive, after);
+        boolean takesLastFitHost =
+                context.hasUnfitHosts
+                        && !hasFitHost(primitive, after)
+                        && hasFitHost(primitive, before);
+        if (!takesLastRoom && !takesLastFitHost) builder.changeScores(primitive, after);
+    }
+
+    private boolean hasFitHost(Primitive primitive, NodeScores scores) {
+        var unfit = context.situation.of(primitive).unfit();
+        return scores.nodes().stream()
+                .anyMatch(it -> builder.isOpen(it, scores) && !unfit.include(it));
     }
 
     /// Bans a resource that should be stopped from all nodes, and keeps its role from rising while a lost quorum freezes
