@@ -15,6 +15,7 @@ import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.cluster.workflow.HardStop;
 import io.systole.control.cluster.workflow.PendingChanges;
+import io.systole.control.cluster.workflow.Restart;
 import io.systole.control.past.history.CibUpdate;
 import io.systole.control.past.history.ClusterHistory;
 import io.systole.control.past.history.ExplainedDecision;
@@ -111,6 +112,19 @@ class RegularCheckTest extends SimulatedCommands {
         assertEquals(1, outages.size(), outages::toString);
         assertEquals(
                 waited, (double) outages.getFirst().within(from, cluster.now()).toSeconds(), 11);
+    }
+
+    @Test
+    void duringTheRestartStatusAdvisesNoOther() {
+        check("--restart");
+        cluster.services().panic(DB);
+        for (int waited = 0; !Restart.isStopping(cluster.document(), DB); waited++) {
+            assertTrue(waited < 100);
+            pass(1);
+        }
+        pass(1);
+        expect(0, "status", "domU1 is unhealthy", "It is being restarted.");
+        assertFalse(Output.shows(out, "systole restart"), out);
     }
 
     @Test

@@ -92,6 +92,16 @@ class WaitCommandTest extends TextbookCommands {
     }
 
     @Test
+    void storageThatStaysForAVmIsNamedOnce() {
+        failMigrations(1000);
+        changeNow(document -> Drain.begin(document, KVM2, cluster.now()));
+        expect("wait --timeout 1h", 12, "db is held on kvm2");
+        type("doctor");
+        assertEquals(
+                1, out.lines().filter(it -> it.matches(".*storage\\S* is held on.*")).count(), out);
+    }
+
+    @Test
     void aVmThatHasUsedUpItsAttemptsIsHeld() {
         failMigrations(1000);
         drainNow();

@@ -153,7 +153,10 @@ public final class Handover {
                         ", by the policy %s.%s"
                                 .formatted(
                                         now.policy(),
-                                        nextStepHint("systole", now.stockHosts(), here)));
+                                        now.stockHosts().isEmpty()
+                                                        && now.policy() == Policy.PACEMAKER
+                                                ? " Next: `systole scheduler policy continuity`."
+                                                : nextStepHint("systole", now.stockHosts(), here)));
     }
 
     /// Makes Pacemaker's own scheduler the scheduler of this host.

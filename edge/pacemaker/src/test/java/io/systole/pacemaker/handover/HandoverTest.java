@@ -224,6 +224,19 @@ class HandoverTest {
     }
 
     @Test
+    void afterTheLastHostThePolicyIsNext() throws ToolException {
+        cluster.meanwhile =
+                () -> {
+                    decideByContinuity();
+                    cluster.policy = "pacemaker";
+                };
+        assertEquals(
+                new Done(
+                        "Systole decides on xen1, by the policy pacemaker. Next: `systole scheduler policy continuity`."),
+                handover.useSystole(IF_HARMLESS));
+    }
+
+    @Test
     void theLastLineReportsTheClusterAsItIsAfterTheExchange() throws ToolException {
         cluster.meanwhile = this::decideByContinuity;
         assertEquals(

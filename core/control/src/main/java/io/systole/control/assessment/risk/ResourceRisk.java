@@ -242,7 +242,8 @@ sealed interface ResourceRisk extends Risk {
                 cluster.view().stays().stream()
                         .map(AdvisedAnswer::answer)
                         .forEach(it -> held.add(new Held(it.resource(), it.node(), it.because())));
-            return Risk.alike(held.stream(), Held::resource).map(List::getFirst);
+            return Risk.alike(held.stream(), it -> List.of(InstanceName.base(it.resource), it.host))
+                    .map(List::getFirst);
         }
 
         @Override

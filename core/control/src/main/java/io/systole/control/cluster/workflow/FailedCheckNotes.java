@@ -88,6 +88,7 @@ public final class FailedCheckNotes {
     /// Returns the next step for the operator, as sentences.
     public static String advice(Snapshot cluster, FailedCheck failure) {
         String vm = failure.resource();
+        if (Restart.isStopping(cluster.document(), vm)) return "It is being restarted.";
         Optional<CheckSettings> check =
                 CheckSettings.of(cluster.document(), vm).filter(it -> it.isRegular());
         if (check.isEmpty()) return failure.advice();

@@ -159,8 +159,8 @@ final class StorageLocator {
                             && !options.matches(".*--(unsafe|copy-storage).*");
             if (needsSharedStorage && place.exists() && !place.isSharedForLibvirt())
                 warnings.add(
-                        "Warning: libvirt does not take %s for shared storage, and may refuse to migrate %s as unsafe. With cache='none' on its disks, the parameter migrate_options=--unsafe is safe."
-                                .formatted(place.type(), vm));
+                        "Warning: libvirt does not take %s for shared storage, and may refuse to migrate %s as unsafe. With cache='none' on its disks, you may allow that: crm_resource --resource %s --set-parameter migrate_options --parameter-value=--unsafe"
+                                .formatted(place.type(), vm, vm));
         }
         return List.copyOf(warnings);
     }
