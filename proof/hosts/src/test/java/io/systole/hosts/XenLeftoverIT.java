@@ -5,7 +5,6 @@ import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.Software.CURL;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -71,7 +70,7 @@ class XenLeftoverIT {
         target.run("pkill -KILL -f 'xl [m]igrate-receive'");
 
         cluster.untilEmpty(source);
-        assertSays("Removed the domain vm1--incoming", target.run("cat /var/log/systoled.log"));
+        untilLogged(target, "Removed the domain vm1--incoming");
         assertEquals(List.of(), watch.interruptions());
     }
 
@@ -86,9 +85,7 @@ class XenLeftoverIT {
         assertSays("migrating to " + target + ", for ", systole("status"));
         source.run("pkill -KILL -f 'xl [m]igrate vm1'; rm /shared/suspension-seconds");
 
-        until(
-                "both hosts have seen it",
-                () -> target.run("cat /var/log/systoled.log").contains("while vm1 is paused"));
+        untilLogged(target, "while vm1 is paused");
         for (String question :
                 List.of(
                         "status",
@@ -173,17 +170,14 @@ class XenLeftoverIT {
         var watch = cluster.watch();
         source.run("touch /shared/ignores-shutdown-deaf");
         cluster.add(guest("deaf").withParameter("shutdown_timeout", "300").withStopTimeout("360s"));
+        Host host = cluster.host(cluster.where("deaf"));
         String refusal = daemons.getFirst().attempt("shutdown --within 1s --yes").output();
         systole(refusal.replaceFirst("(?s).*systole (shutdown --within \\w+).*", "$1 --yes"));
 
         assertEquals(
                 List.of(0),
                 watch.operations("stop", "deaf").stream().map(Operation::exitCode).toList());
-        assertSays(
-                "deaf was powered off",
-                cluster.hosts().stream()
-                        .map(it -> it.run("cat /var/log/systoled.log"))
-                        .collect(joining()));
+        untilLogged(host, "deaf was powered off");
         assertEquals(List.of(), watch.storageTaken());
         source.run("rm /shared/ignores-shutdown-deaf");
         cluster.disable("deaf");
@@ -200,6 +194,11 @@ class XenLeftoverIT {
 
     private static String systole(String arguments) {
         return daemons.getFirst().systole(arguments);
+    }
+
+    /// The daemon logs what it has done when it next looks, which can be after the cluster has reacted.
+    private static void untilLogged(Host host, String text) {
+        until(host + " logs: " + text, () -> host.run("cat /var/log/systoled.log").contains(text));
     }
 
     private static void assertSays(String expected, String answer) {
