@@ -136,7 +136,9 @@ record AgentContext(Programs programs, Map<String, String> environment) {
                 ServiceReport.TYPE
                         .parse(
                                 new PacemakerTools(programs)
-                                        .attributeByTool(ServiceReport.TYPE.attribute()))
+                                        .attributeOf(
+                                                operation("migrate-source"),
+                                                ServiceReport.TYPE.attribute()))
                         .values(),
                 vm(),
                 Instant.now());

@@ -61,7 +61,7 @@ class ServiceCheckTest {
                 cd %s
                 case $* in *migrate_from*) cat arrival || exit 105; exit ;; *systole-starting-db*) cat starting; exit ;; esac
                 echo '<primitive id="db"><meta_attributes>'
-                for name in service-check service-check-timeout service-check-paused-until systole-unhealthy; do
+                for name in service-check service-check-interval service-check-timeout service-check-paused-until systole-unhealthy; do
                     [ ! -e $name ] || printf '<nvpair id="x" name="%%s" value="%%s"/>\\n' $name "$(sed 's/&/\\&amp;/g; s/"/\\&quot;/g' $name)"
                 done
                 echo '</meta_attributes></primitive>'
@@ -126,6 +126,30 @@ class ServiceCheckTest {
                         .because()
                         .replace(":" + port, ":PORT")
                 : "";
+    }
+
+    /// Within an agent, Pacemaker 2.1.5 answers `--all` with the value of the agent's own host.
+    @Test
+    void anArrivalWaitsUntilItsSourceHasReachedTheService() throws Exception {
+        file("service-check-interval", "10s");
+        new StandIns(directory)
+                .program(
+                        "attrd_updater",
+                        """
+                        cd %s; echo >>queries
+                        [ $(wc -l <queries) -lt 3 ] && stage=HELD || stage=REACHED
+                        case $* in
+                            *'--node kvm1'*) echo "name=\\"x\\" host=\\"kvm1\\" value=\\"beat 0|watch db %d $stage false\\"" ;;
+                            *) echo 'name="x" host="kvm2" value="beat 0"' ;;
+                        esac
+                        """
+                                .formatted(directory, Instant.now().getEpochSecond() + 120));
+        try (var _ = listen()) {
+            assertEquals(
+                    PASSES,
+                    call(Map.of(META + "migrate_source", "kvm1", META + "timeout", "120000")));
+        }
+        assertEquals(3, Files.readAllLines(directory.resolve("queries")).size());
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Queries and changes a running cluster through Pacemaker's command-line tools, such as `cibadmin`, `crm_mon` and
 /// `stonith_admin`.
@@ -143,12 +144,23 @@ public final class PacemakerTools {
     /// output of `attrd_updater`, which has no other format in Pacemaker 2.1.2.
     public Map<String, String> attribute(String name) throws ToolException {
         Optional<Map<String, String>> direct = programs.nodeAttribute(name);
-        return direct.isPresent() ? direct.get() : attributeByTool(name);
+        return direct.isPresent() ? direct.get() : queryAttribute(name, "--all");
     }
 
-    /// For a program that has just started, the tool answers sooner than libqb is loaded.
-    public Map<String, String> attributeByTool(String name) throws ToolException {
-        String[] command = {"attrd_updater", "--query", "--all", "--name", name};
+    /// Returns the value of one host, for a program that a resource agent has started. There `--all` of Pacemaker 2.1.5 gives only
+    /// the local value, and the tool answers sooner than libqb is loaded.
+    public Map<String, String> attributeOf(String host, String name) throws ToolException {
+        return queryAttribute(name, "--node", host);
+    }
+
+    private Map<String, String> queryAttribute(String name, String... hosts) throws ToolException {
+        String[] command =
+                Stream.of(
+                                List.of("attrd_updater", "--query"),
+                                List.of(hosts),
+                                List.of("--name", name))
+                        .flatMap(List::stream)
+                        .toArray(String[]::new);
         Result result = runUnchecked(command);
         var values = new TreeMap<String, String>();
         // No host has it.
