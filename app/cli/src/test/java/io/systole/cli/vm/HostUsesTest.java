@@ -150,4 +150,12 @@ class HostUsesTest {
                 10,
                 "libvirt does not take ext4 for shared storage");
     }
+
+    @Test
+    void theCommandThatAllowsAnUnsafeMigrationKeepsTheOtherOptions() throws IOException {
+        vms.expect(
+                withDisk("/srv/vms/new") + " --param migrate_options=--tls --plan",
+                10,
+                "`crm_resource --resource new --set-parameter migrate_options '--parameter-value=--tls --unsafe'`");
+    }
 }

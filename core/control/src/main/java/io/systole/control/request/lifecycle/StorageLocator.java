@@ -10,6 +10,7 @@ import io.systole.control.guest.definition.DomainHosts.Verb;
 import io.systole.control.guest.definition.HostUse;
 import io.systole.control.guest.definition.PathLocation;
 import io.systole.control.guest.vm.StorageResources;
+import io.systole.model.Commands;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
@@ -159,8 +160,14 @@ final class StorageLocator {
                             && !options.matches(".*--(unsafe|copy-storage).*");
             if (needsSharedStorage && place.exists() && !place.isSharedForLibvirt())
                 warnings.add(
-                        "Warning: libvirt does not take %s for shared storage, and may refuse to migrate %s as unsafe. With cache='none' on its disks, you may allow that: crm_resource --resource %s --set-parameter migrate_options --parameter-value=--unsafe"
-                                .formatted(place.type(), vm, vm));
+                        "Warning: libvirt does not take %s for shared storage, and may refuse to migrate %s as unsafe. With cache='none' on its disks, you may allow that: `crm_resource --resource %s --set-parameter migrate_options %s`"
+                                .formatted(
+                                        place.type(),
+                                        vm,
+                                        vm,
+                                        Commands.quoted(
+                                                "--parameter-value="
+                                                        + (options + " --unsafe").strip())));
         }
         return List.copyOf(warnings);
     }
