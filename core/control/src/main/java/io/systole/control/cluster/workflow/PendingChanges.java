@@ -8,6 +8,7 @@ import io.systole.control.cluster.edit.EditedDefinitions;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.edit.TemporaryRule;
 import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.view.UnfinishedMigrations;
 import io.systole.model.NodeName;
 import java.time.Instant;
@@ -78,7 +79,7 @@ public final class PendingChanges {
                             && view.uncertainVms(resource).isEmpty();
             boolean isFinished =
                     hasArrived
-                            || isUnfit(view, resource, target)
+                            || isImpossible(view, resource, target)
                             || TemporaryRule.isExpired(document, resource, view.now());
             // The rules for a host that is being refilled stay until all VMs have arrived.
             if (isFinished
@@ -90,13 +91,15 @@ public final class PendingChanges {
         return Optional.empty();
     }
 
-    /// Whether the target reports a defect, such as a missing disk, or lacks the memory.
-    private static boolean isUnfit(ClusterView view, String resource, NodeName target) {
+    /// Whether the target reports a defect, such as a missing disk, or lacks the memory, or the move has [LastingObstacles].
+    private static boolean isImpossible(ClusterView view, String resource, NodeName target) {
+        Snapshot cluster = view.snapshot();
         List<String> parts = ResourceSettings.primitives(view.document(), resource);
-        return !ForcedMigrations.obstacles(view.snapshot(), parts, List.of(target)).isEmpty()
-                || (view.isSettled()
-                        && view.snapshot().observe().memory().counts()
-                        && !ForcedMigrations.lackOfMemory(view.snapshot().schedule(), parts, target)
+        if (!ForcedMigrations.obstacles(cluster, parts, List.of(target)).isEmpty()) return true;
+        if (!view.isSettled()) return false;
+        return !LastingObstacles.of(cluster.schedule(), parts, target).isEmpty()
+                || (cluster.observe().memory().counts()
+                        && !ForcedMigrations.lackOfMemory(cluster.schedule(), parts, target)
                                 .isEmpty());
     }
 

@@ -10,11 +10,13 @@ import io.systole.control.cluster.edit.PlacementPin;
 import io.systole.control.cluster.report.MigrationProblem;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.ForcedMigrations;
+import io.systole.control.cluster.workflow.LastingObstacles;
 import io.systole.control.guest.migration.MigrationEstimate;
 import io.systole.control.guest.migration.UsualDurations;
 import io.systole.control.request.change.ChangePlan;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.Cause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,12 +77,8 @@ public final class DrainForecast {
                     notes.add(leftOn(resource, places.getFirst(), defects.getFirst()));
                     continue;
                 }
-                // The move back is requested, but is not part of the first transition. It may
-                // become possible only when a clone has set an attribute on the host.
                 if (MigrationRule.isUnderWay(plan.changed(), resource)) {
-                    notes.add(
-                            "%s comes back live if %s can take it once its clones have started."
-                                    .formatted(resource, host));
+                    notes.add(unplannedReturn(plan, resource, places.getFirst(), host));
                     continue;
                 }
                 boolean isPinned =
@@ -98,6 +96,19 @@ public final class DrainForecast {
                                                         resource)));
             }
         return notes;
+    }
+
+    /// Describes a move back that is requested, but is not part of the first transition. It may become possible when a clone has
+    /// set an attribute on the host.
+    private static String unplannedReturn(
+            ChangePlan plan, String resource, NodeName place, NodeName host) {
+        List<Cause> obstacles =
+                LastingObstacles.of(
+                        plan.schedule(), NameLookup.parts(plan.changed(), resource), host);
+        return obstacles.isEmpty()
+                ? "%s comes back live if %s can take it once its clones have started."
+                        .formatted(resource, host)
+                : "%s is left on %s: %s.".formatted(resource, place, Cause.inBrief(obstacles));
     }
 
     /// Returns a sentence for each of these resources that a defect or a lack of memory keeps from returning to the host.
