@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -62,12 +61,10 @@ class XenIT {
         cluster.boot(systole, List.of("domU1", "domU2", "domU3", "domU4"));
         xen1 = cluster.host("xen1");
         xen2 = cluster.host("xen2");
-        var first =
-                CompletableFuture.supplyAsync(
-                        () -> XenGuest.startByXl(cluster, "domU1", xen1),
-                        Thread::startVirtualThread);
-        domU2 = XenGuest.startByXl(cluster, "domU2", xen2);
-        domU1 = first.join();
+        domU1 = XenGuest.startByXl(cluster, "domU1", xen1);
+        // As in the manual, its file stays behind.
+        domU2 = XenGuest.startByXl(cluster, "domU2", xen1);
+        xen1.run("xl migrate domU2 xen2");
         cluster.startCluster();
     }
 
@@ -179,7 +176,7 @@ class XenIT {
         cluster.systole(xen1, "drain xen1");
         assertRun(Map.of(domU3, xen2, domU4, xen2));
 
-        cluster.systole(xen1, "stop domU3 --yes");
+        for (String vm : List.of("domU4", "domU3")) cluster.systole(xen1, "stop " + vm + " --yes");
         cluster.systole(xen1, "undrain xen1");
         cluster.systole(xen1, "start domU1");
         domU1.untilBooted();
