@@ -26,6 +26,7 @@ public final class ActiveOnHost {
 
     private final Map<String, SortedSet<String>> active =
             new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Set<String>> found = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> busyHosts = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> busyResources = new TreeSet<>();
 
@@ -35,7 +36,8 @@ public final class ActiveOnHost {
         for (String host : histories.nodes()) {
             boolean isOnline = CibValues.isOnline(document, new NodeName(host));
             for (var history : histories.on(host).entrySet()) {
-                if (isActive(history.getValue())) add(host, history.getKey());
+                if (isActive(history.getValue()))
+                    add(host, history.getKey(), isActive(withoutPendingProbes(history.getValue())));
                 if (isOnline && history.getValue().stream().anyMatch(ActiveOnHost::isPending)) {
                     busyHosts.add(host);
                     busyResources.add(InstanceName.base(history.getKey()));
@@ -45,15 +47,16 @@ public final class ActiveOnHost {
 
         for (RecordedMigration migration : histories.migrations())
             // The guest may be on the target before the target has recorded anything.
-            if (migration.isPending()) add(migration.target(), migration.resource());
+            if (migration.isPending()) add(migration.target(), migration.resource(), /* isFound= */ true);
     }
 
     public static ActiveOnHost in(Element document) {
         return new ActiveOnHost(document, OperationHistories.of(document));
     }
 
-    private void add(String host, String resource) {
+    private void add(String host, String resource, boolean isFound) {
         active.computeIfAbsent(host, _ -> new TreeSet<>()).add(resource);
+        if (isFound) found.computeIfAbsent(host, _ -> new TreeSet<>()).add(resource);
     }
 
     /// Returns the history ids of the resources on a host, including those that are migrating to it.
@@ -64,6 +67,11 @@ public final class ActiveOnHost {
     public SortedSet<String> on(NodeName host) {
         return Collections.unmodifiableSortedSet(
                 active.getOrDefault(host.value(), new TreeSet<>()));
+    }
+
+    /// Like [#on(NodeName)], but without the resources that are only being probed there.
+    Set<String> foundOn(NodeName host) {
+        return found.getOrDefault(host.value(), Set.of());
     }
 
     /// Returns the hosts on which any part of a resource is active.
@@ -107,6 +115,10 @@ public final class ActiveOnHost {
                         .max(OLDEST_FIRST)
                         .filter(last -> !saysStopped(last))
                         .isPresent();
+    }
+
+    private static List<HistoryEntry> withoutPendingProbes(List<HistoryEntry> history) {
+        return history.stream().filter(it -> !(it.isPending() && it.isProbe())).toList();
     }
 
     private static boolean indicatesState(HistoryEntry entry) {

@@ -35,7 +35,7 @@ public final class Drain {
     /// Puts the host in standby, and notes the time and the resources that are to come back afterwards.
     public static Element begin(Element document, NodeName host, Instant now) {
         String note =
-                now.truncatedTo(ChronoUnit.SECONDS) + DrainNote.ranText(movableOn(document, host));
+                now.truncatedTo(ChronoUnit.SECONDS) + DrainNote.ranText(foundOn(document, host));
         return CibValues.withAttribute(
                 CibValues.withAttribute(withoutCancelled(document, host), host, ATTRIBUTE, note),
                 host,
@@ -127,6 +127,11 @@ public final class Drain {
     /// Returns the resources on the host that can be moved on their own: primitives and groups, but no clones or fence devices.
     public static List<String> movableOn(Element document, NodeName host) {
         return movable(document, ActiveOnHost.on(document, host));
+    }
+
+    /// Like [#movableOn], but without the resources that are only being probed there, and may well run elsewhere.
+    public static List<String> foundOn(Element document, NodeName host) {
+        return movable(document, ActiveOnHost.in(document).foundOn(host));
     }
 
     private static List<String> movable(Element document, Set<String> active) {

@@ -19,10 +19,10 @@ public final class MigrationRule {
         return TemporaryRule.removed(document, resource);
     }
 
-    /// Returns whether the primitive or group is active on the host. During a migration that is true of both source and
+    /// Returns whether the primitive or group has been found on the host. During a migration that is true of both source and
     /// target.
     public static boolean isThere(Element document, String resource, NodeName host) {
-        return Drain.movableOn(document, host).contains(resource);
+        return Drain.foundOn(document, host).contains(resource);
     }
 
     /// Returns whether a request moves the primitive, or its group, to that host.

@@ -215,7 +215,7 @@ public final class MaintenanceRun {
         for (NodeName host : CibValues.hosts(document).keySet()) {
             int position = hosts.indexOf(host) + 1;
             State state = position > 0 ? State.WAITING : State.SKIPPED;
-            List<String> there = Drain.movableOn(document, host);
+            List<String> there = Drain.foundOn(document, host);
             changed =
                     new RunHostState(position, state, /* words= */ List.of(), /* ran= */ there)
                             .in(changed, host);
@@ -404,7 +404,7 @@ public final class MaintenanceRun {
                 changed = Drain.withoutReason(changed, host);
             List<String> ran = ranAtStart(document, host);
             if (ran.isEmpty()) continue;
-            List<String> there = Drain.movableOn(document, host);
+            List<String> there = Drain.foundOn(document, host);
             for (String resource : ran)
                 if (!there.contains(resource))
                     changed = TemporaryRule.added(changed, resource, host, view.now());

@@ -87,7 +87,7 @@ public final class ShutdownSteps {
         var running = new LinkedHashMap<NodeName, List<String>>();
         for (NodeName host : cluster.hosts())
             if (CibValues.isOnline(cluster.document(), host))
-                running.put(host, Drain.movableOn(cluster.document(), host));
+                running.put(host, Drain.foundOn(cluster.document(), host));
         var placed = running.values().stream().flatMap(List::stream).collect(Collectors.toSet());
         var homes = new LinkedHashMap<>(running);
         cluster.shutdown()
@@ -205,7 +205,7 @@ public final class ShutdownSteps {
             Element document, NodeName host, List<String> resources, Instant now) {
         if (Drain.isOn(document, host)) return document;
         Element changed = document;
-        List<String> there = Drain.movableOn(document, host);
+        List<String> there = Drain.foundOn(document, host);
         for (String resource : resources)
             if (!there.contains(resource) && TemporaryRule.target(changed, resource).isEmpty())
                 changed = TemporaryRule.added(changed, resource, host, now);
