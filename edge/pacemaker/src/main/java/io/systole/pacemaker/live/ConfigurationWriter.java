@@ -143,7 +143,8 @@ record ConfigurationWriter(PacemakerTools tools, LatestCib latest, Duration time
     private boolean patch(Element now, Element target, Optional<String> user) throws ToolException {
         if (CibValues.hasSameConfiguration(now, target)) return true;
         CibVersion local = CibVersion.of(now);
-        CibVersion onDc = tools.versionForPatch(now);
+        Element root = tools.rootForPatch(now);
+        CibVersion onDc = CibVersion.of(root);
         // `next()` resets the update count, so only the epochs are compared.
         int lead = onDc.next().compareTo(local.next());
         if (lead < 0)
@@ -157,8 +158,8 @@ record ConfigurationWriter(PacemakerTools tools, LatestCib latest, Duration time
         }
         try {
             tools.change(
-                    onDc.applyTo(configurationOnly(now, now)),
-                    onDc.next().applyTo(configurationOnly(now, target)),
+                    configurationOnly(root, now),
+                    onDc.next().applyTo(configurationOnly(root, target)),
                     user);
             await(onDc.next());
             return true;

@@ -92,18 +92,19 @@ public final class PacemakerTools {
                 xml("cibadmin", "--query", "--local", "--xpath", "/cib", "--no-children"));
     }
 
-    /// Returns the version to which a patch of this CIB must refer: that of the DC.
+    /// Returns the root element from which a patch of this CIB must be made: that of the DC.
     ///
     /// Each host checks a patch against its own copy of the CIB. A host that has just joined may have a higher update count than
     /// the DC. A patch for that host's version would raise the epoch only there, and the host would then refuse the DC's copy.
     ///
-    /// @return the given CIB's own version if there is no DC, or the DC does not answer
-    public CibVersion versionForPatch(Element document) {
+    /// A patch also replaces all attributes of the root, such as `have-quorum` and `dc-uuid`. So they must be those of that version.
+    ///
+    /// @return the given CIB if there is no DC, or the DC does not answer
+    public Element rootForPatch(Element document) {
         Optional<NodeName> dc =
                 CibValues.dc(document).filter(it -> CibValues.isMember(document, it));
         try {
-            return CibVersion.of(
-                    dc.isEmpty()
+            return dc.isEmpty()
                             ? document
                             : xml(
                                     "cibadmin",
@@ -114,9 +115,9 @@ public final class PacemakerTools {
                                     "5",
                                     "--xpath",
                                     "/cib",
-                                    "--no-children"));
+                                    "--no-children");
         } catch (ToolException lost) {
-            return CibVersion.of(document);
+            return document;
         }
     }
 

@@ -231,6 +231,26 @@ class ConfigurationWriterTest {
     }
 
     @Test
+    void aHostWhoseCopyLagsRestoresNeitherTheFormerDcNorTheQuorum() {
+        cib.store(cib.stored().with("have-quorum", "1"));
+        Element lagging =
+                cib.stored().adding(Element.of("status").adding(memberState("1", "a")));
+        cib.latest.set(lagging);
+        cib.versions.set(
+                cib.versions.size() - 1,
+                lagging.with("num_updates", "2").with("dc-uuid", "2").with("have-quorum", "0"));
+
+        write(it -> CibValues.withOption(it, "migration-limit", "1"));
+
+        assertEquals("2", cib.stored().attribute("dc-uuid", ""));
+        assertEquals("0", cib.stored().attribute("have-quorum", ""));
+    }
+
+    private static Element memberState(String id, String host) {
+        return Element.of("node_state", "id", id, "uname", host).with("in_ccm", "true");
+    }
+
+    @Test
     void deprecatedOptionsMayBeRefused() {
         programs =
                 answering((limit, command) ->

@@ -35,12 +35,12 @@ class PatchVersionTest {
                                                         ? 49
                                                         : 53),
                                 ""));
-        assertEquals(new CibVersion(0, 74, 49), tools.versionForPatch(JOINED));
+        assertEquals(new CibVersion(0, 74, 49), CibVersion.of(tools.rootForPatch(JOINED)));
     }
 
     @Test
     void aDcThatHasJustBeenLostPreventsNoChange() {
         var tools = new PacemakerTools((_, _) -> new Programs.Result(124, "", "Timer expired"));
-        assertEquals(new CibVersion(0, 74, 53), tools.versionForPatch(JOINED));
+        assertEquals(new CibVersion(0, 74, 53), CibVersion.of(tools.rootForPatch(JOINED)));
     }
 }
