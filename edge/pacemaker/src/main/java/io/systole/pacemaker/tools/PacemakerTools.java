@@ -105,17 +105,17 @@ public final class PacemakerTools {
                 CibValues.dc(document).filter(it -> CibValues.isMember(document, it));
         try {
             return dc.isEmpty()
-                            ? document
-                            : xml(
-                                    "cibadmin",
-                                    "--query",
-                                    "--node",
-                                    dc.get().value(),
-                                    "--timeout",
-                                    "5",
-                                    "--xpath",
-                                    "/cib",
-                                    "--no-children");
+                    ? document
+                    : xml(
+                            "cibadmin",
+                            "--query",
+                            "--node",
+                            dc.get().value(),
+                            "--timeout",
+                            "5",
+                            "--xpath",
+                            "/cib",
+                            "--no-children");
         } catch (ToolException lost) {
             return document;
         }

@@ -233,8 +233,7 @@ class ConfigurationWriterTest {
     @Test
     void aHostWhoseCopyLagsRestoresNeitherTheFormerDcNorTheQuorum() {
         cib.store(cib.stored().with("have-quorum", "1"));
-        Element lagging =
-                cib.stored().adding(Element.of("status").adding(memberState("1", "a")));
+        Element lagging = cib.stored().adding(Element.of("status").adding(memberState("1", "a")));
         cib.latest.set(lagging);
         cib.versions.set(
                 cib.versions.size() - 1,

@@ -47,7 +47,8 @@ public final class ActiveOnHost {
 
         for (RecordedMigration migration : histories.migrations())
             // The guest may be on the target before the target has recorded anything.
-            if (migration.isPending()) add(migration.target(), migration.resource(), /* isFound= */ true);
+            if (migration.isPending())
+                add(migration.target(), migration.resource(), /* isFound= */ true);
     }
 
     public static ActiveOnHost in(Element document) {
