@@ -24,6 +24,7 @@ import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.FencingRequests;
 import io.systole.scheduler.planning.Planning;
+import io.systole.scheduler.recurring.MonitorRetries;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.transfer.MigrationOptions;
@@ -84,6 +85,8 @@ public final class Probes {
         for (Resource resource : assignment.topLevel()) {
             resource.forEachPrimitive(primitive -> {
                 MigrationState state = situation.of(primitive).migration();
+                if (state instanceof MigrationState.PossiblyCopying
+                        && MonitorRetries.awaitsResult(situation, primitive)) return;
                 for (Node node : state.toProbe()) {
                     if (!assignment.of(node).isClean()) continue;
                     if (state.isStrayOn(node) && !mayRunOn(primitive, node)) continue;
