@@ -3,11 +3,15 @@ package io.systole.scheduler.alarm;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.model.AnnotatedStepNumber.Note;
 import io.systole.model.Interval;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -64,6 +68,22 @@ public record UnconfirmedFailure(
 
     public boolean isOpen() {
         return stage == Stage.OPEN || stage == Stage.AWAITING_STORAGE;
+    }
+
+    /// Returns the time by which a repetition must have reported, if one is due. That allows for two timeouts, because a failure may
+    /// have the time at which its monitor began, and for ten seconds between them.
+    public Optional<Instant> resultDue(Inventory inventory) {
+        if (stage != Stage.OPEN) return Optional.empty();
+        return monitors.stream()
+                .map(it ->
+                        OperationOptions.of(
+                                inventory,
+                                resource,
+                                Task.MONITOR,
+                                it.interval(),
+                                Optional.of(node)))
+                .map(it -> since.plus(it.timeout().multipliedBy(2)).plusSeconds(10))
+                .max(Instant::compareTo);
     }
 
     /// Whether the alarm has turned out to be false within the quiet time.

@@ -24,7 +24,6 @@ import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.FencingRequests;
 import io.systole.scheduler.planning.Planning;
-import io.systole.scheduler.recurring.MonitorRetries;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.transfer.MigrationOptions;
@@ -86,7 +85,7 @@ public final class Probes {
             resource.forEachPrimitive(primitive -> {
                 MigrationState state = situation.of(primitive).migration();
                 if (state instanceof MigrationState.PossiblyCopying
-                        && MonitorRetries.awaitsResult(situation, primitive)) return;
+                        && awaitsRepeatedMonitor(primitive)) return;
                 for (Node node : state.toProbe()) {
                     if (!assignment.of(node).isClean()) continue;
                     if (state.isStrayOn(node) && !mayRunOn(primitive, node)) continue;
@@ -108,6 +107,14 @@ public final class Probes {
                                 queueBehindMigration(probe(primitive, source), primitive, source));
             });
         }
+    }
+
+    /// Whether the erased operation may be the repetition of a failed monitor, whose result is yet to come. The probe would have a
+    /// migration's timeout, and an agent that hangs would hold up all recoveries for that long.
+    private boolean awaitsRepeatedMonitor(Primitive vm) {
+        var due = situation.repeatedMonitorDue(vm).filter(situation.inventory().now()::isBefore);
+        due.ifPresent(situation.changes()::at);
+        return due.isPresent();
     }
 
     /// Looks for a VM that may have migrated without any history showing it, because a host has lost its history.

@@ -7,7 +7,6 @@ import io.systole.model.Task;
 import io.systole.scheduler.alarm.SuspectedCrash;
 import io.systole.scheduler.alarm.UnconfirmedFailure;
 import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.plan.Action;
@@ -16,9 +15,7 @@ import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.ResourceActivity;
-import io.systole.scheduler.situation.Situation;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,36 +32,7 @@ public final class MonitorRetries {
     /// Time for a guest to come back from a reboot, or for its hypervisor's daemon from a restart.
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
-    /// For the pause, and for the transition that starts a repetition.
-    private static final Duration SLACK = Duration.ofSeconds(10);
-
     private MonitorRetries() {}
-
-    /// Whether a repetition may still be running, although a rewrite of the history has erased its monitor. If so, another plan is
-    /// requested for the time by which it must have reported. A probe would have a migration's timeout, and an agent that hangs
-    /// would hold up all recoveries for that long.
-    public static boolean awaitsResult(Situation situation, Primitive vm) {
-        for (UnconfirmedFailure failure : situation.unconfirmedFailures()) {
-            if (failure.resource() != vm || failure.stage() != UnconfirmedFailure.Stage.OPEN)
-                continue;
-            for (UnconfirmedFailure.Monitor monitor : failure.monitors()) {
-                Duration timeout =
-                        OperationOptions.of(
-                                        situation.inventory(),
-                                        vm,
-                                        Task.MONITOR,
-                                        monitor.interval(),
-                                        Optional.of(failure.node()))
-                                .timeout();
-                // The failure may have the time at which its monitor began.
-                Instant due = failure.since().plus(timeout.multipliedBy(2)).plus(SLACK);
-                if (!situation.inventory().now().isBefore(due)) continue;
-                situation.changes().at(due);
-                return true;
-            }
-        }
-        return false;
-    }
 
     /// Plans the steps for all unconfirmed failures, except on remote and guest nodes that are about to be reset.
     public static void plan(Planning planning) {

@@ -169,6 +169,14 @@ public interface Situation {
     /// Returns the earliest future instant in [#changes] alone.
     Optional<Instant> nextRetry();
 
+    /// Returns the time by which a repetition of the resource's failed monitor must have reported, if one is due.
+    default Optional<Instant> repeatedMonitorDue(Primitive resource) {
+        return unconfirmedFailures().stream()
+                .filter(it -> it.resource() == resource)
+                .flatMap(it -> it.resultDue(inventory()).stream())
+                .max(Instant::compareTo);
+    }
+
     /// Returns the timeout of a `migrate_to` or `migrate_from` that starts at `begin`: [TransferTimeout], cut short by a
     /// [ShutdownDeadline].
     default Duration migrationTimeout(
