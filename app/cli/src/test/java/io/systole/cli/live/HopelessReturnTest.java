@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Nobody waits for a VM that can't come back to a drained host until an administrator acts.
+/// `undrain` and maintenance runs don't wait for a VM whose return has a lasting obstacle.
 class HopelessReturnTest extends TextbookCommands {
     @ParameterizedTest
     @CsvSource(

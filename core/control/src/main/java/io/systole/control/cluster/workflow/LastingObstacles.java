@@ -10,8 +10,8 @@ import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.ScorePart;
 import java.util.List;
 
-/// The obstacles to a requested move that last until an administrator acts, so that nobody should wait for the move. Others
-/// may end by themselves, such as an attribute that a clone has yet to set, or a resync.
+/// The obstacles that end a requested move, because they last until an administrator acts or a configured time has passed.
+/// Others may end soon by themselves, such as an attribute that a clone has yet to set, or a resync.
 public final class LastingObstacles {
     private LastingObstacles() {}
 
