@@ -75,6 +75,16 @@ public final class ActiveOnHost {
         return found.getOrDefault(host.value(), Set.of());
     }
 
+    /// Like [#foundOn], but with the resources that are active on this host alone.
+    Set<String> presumedOn(NodeName host) {
+        var presumed = new TreeSet<>(on(host));
+        active.forEach((other, resources) -> {
+            if (!host.isSame(other)) presumed.removeAll(resources);
+        });
+        presumed.addAll(foundOn(host));
+        return presumed;
+    }
+
     /// Returns the hosts on which any part of a resource is active.
     public static List<NodeName> hosts(Element document, String resource) {
         List<String> parts = ResourceSettings.primitives(document, resource);

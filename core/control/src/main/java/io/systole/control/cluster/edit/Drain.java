@@ -35,7 +35,7 @@ public final class Drain {
     /// Puts the host in standby, and notes the time and the resources that are to come back afterwards.
     public static Element begin(Element document, NodeName host, Instant now) {
         String note =
-                now.truncatedTo(ChronoUnit.SECONDS) + DrainNote.ranText(foundOn(document, host));
+                now.truncatedTo(ChronoUnit.SECONDS) + DrainNote.ranText(presumedOn(document, host));
         return CibValues.withAttribute(
                 CibValues.withAttribute(withoutCancelled(document, host), host, ATTRIBUTE, note),
                 host,
@@ -132,6 +132,11 @@ public final class Drain {
     /// Like [#movableOn], but without the resources that are only being probed there, and may well run elsewhere.
     public static List<String> foundOn(Element document, NodeName host) {
         return movable(document, ActiveOnHost.in(document).foundOn(host));
+    }
+
+    /// Like [#foundOn], but with the resources that are being probed there and are active nowhere else.
+    public static List<String> presumedOn(Element document, NodeName host) {
+        return movable(document, ActiveOnHost.in(document).presumedOn(host));
     }
 
     private static List<String> movable(Element document, Set<String> active) {

@@ -215,7 +215,7 @@ public final class MaintenanceRun {
         for (NodeName host : CibValues.hosts(document).keySet()) {
             int position = hosts.indexOf(host) + 1;
             State state = position > 0 ? State.WAITING : State.SKIPPED;
-            List<String> there = Drain.foundOn(document, host);
+            List<String> there = Drain.presumedOn(document, host);
             changed =
                     new RunHostState(position, state, /* words= */ List.of(), /* ran= */ there)
                             .in(changed, host);

@@ -87,7 +87,7 @@ public final class ShutdownSteps {
         var running = new LinkedHashMap<NodeName, List<String>>();
         for (NodeName host : cluster.hosts())
             if (CibValues.isOnline(cluster.document(), host))
-                running.put(host, Drain.foundOn(cluster.document(), host));
+                running.put(host, Drain.presumedOn(cluster.document(), host));
         var placed = running.values().stream().flatMap(List::stream).collect(Collectors.toSet());
         var homes = new LinkedHashMap<>(running);
         cluster.shutdown()

@@ -20,6 +20,11 @@ public record StartResource(String resource) implements ResourceRequest {
     @Override
     public Optional<String> objection(Element document) {
         if (TargetRole.isStopped(document, resource)) return Optional.empty();
+        // A probe or a start makes the resource count as active before it is known to run.
+        if (ResourceSettings.primitives(document, resource).stream()
+                .anyMatch(ActiveOnHost.in(document)::isBusy))
+            return Optional.of(
+                    resource + " is not stopped on request, and an operation on it is under way.");
         return Optional.of(
                 ActiveOnHost.hosts(document, resource).isEmpty()
                         ? RequestedStops.explain(document, resource)
