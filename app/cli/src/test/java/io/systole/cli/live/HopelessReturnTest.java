@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.edit.TemporaryRule;
 import io.systole.model.NodeName;
 import java.time.Duration;
@@ -42,6 +43,59 @@ class HopelessReturnTest extends TextbookCommands {
     }
 
     @Test
+    void aVmDoesNotReturnToAFullHost() {
+        expect("drain kvm1", 0);
+        change(it -> {
+            Element sized =
+                    ResourceSettings.changing(it, "web", web -> web.adding(memory("web", "4")));
+            for (NodeName host : List.of(KVM1, KVM2, KVM3)) {
+                Element capacity = memory(host.value(), host.equals(KVM1) ? "2" : "8");
+                sized = CibValues.changingNode(sized, host, node -> node.adding(capacity));
+            }
+            return CibValues.withOption(sized, "placement-strategy", "utilization");
+        });
+
+        assertUndrainEndsSoon("web is left on kvm3");
+    }
+
+    @Test
+    void nothingReturnsWhileAllResourcesAreStopped() {
+        expect("drain kvm1", 0);
+        change(it -> CibValues.withOption(it, "stop-all-resources", "true"));
+
+        assertUndrainEndsSoon("kvm1 is ready, and empty");
+    }
+
+    @Test
+    void aVmDoesNotReturnToAHostThatItsExclusiveLocationOmits() {
+        expect("drain kvm1", 0);
+        addConstraint(
+                Element.of("rsc_location", "id", "only", "rsc", "web")
+                        .with("node", "kvm3")
+                        .with("score", "0")
+                        .with("resource-discovery", "exclusive"));
+
+        assertUndrainEndsSoon("web is left on kvm3");
+    }
+
+    @Test
+    void aVmDoesNotReturnToAHostInMaintenance() {
+        expect("drain kvm1", 0);
+        change(it -> CibValues.withAttribute(it, KVM1, "maintenance", "true"));
+
+        assertUndrainEndsSoon("web is left on kvm3");
+    }
+
+    @Test
+    void aVmDoesNotReturnToAHostOnWhichItHasFailedTooOften() {
+        change(it -> ResourceSettings.with(it, "web", "migration-threshold", "1"));
+        expect("drain kvm1", 0);
+        change(it -> CibValues.withAttribute(it, KVM1, "fail-count-web#monitor_10000", "1"));
+
+        assertUndrainEndsSoon("web is left on kvm3");
+    }
+
+    @Test
     void aVmStaysWithItsPinnedPartner() {
         expect("drain kvm1", 0);
         expect("pin mail kvm3", 0);
@@ -50,10 +104,7 @@ class HopelessReturnTest extends TextbookCommands {
                         .with("with-rsc", "mail")
                         .with("score", "INFINITY"));
 
-        Instant began = cluster.now();
-        expect("undrain kvm1", 0, "web is left on kvm3");
-
-        assertEndedSoonAfter(began);
+        assertUndrainEndsSoon("web is left on kvm3");
     }
 
     @Test
@@ -111,6 +162,19 @@ class HopelessReturnTest extends TextbookCommands {
 
     private static Element connected(Element document, NodeName host) {
         return CibValues.withAttribute(document, host, "pingd", "1");
+    }
+
+    private static Element memory(String owner, String amount) {
+        return Element.of("utilization", "id", owner + "-size")
+                .adding(
+                        Element.of("nvpair", "id", owner + "-memory", "name", "memory")
+                                .with("value", amount));
+    }
+
+    private void assertUndrainEndsSoon(String message) {
+        Instant began = cluster.now();
+        expect("undrain kvm1", 0, message);
+        assertEndedSoonAfter(began);
     }
 
     private void assertEndedSoonAfter(Instant began) {
