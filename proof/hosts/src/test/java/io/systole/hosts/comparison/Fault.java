@@ -16,7 +16,8 @@ public enum Fault {
     FAILED_MIGRATION("the host is drained, and the first live migration fails", 0),
     FAILED_ARRIVAL("the VM has migrated, but its arrival is reported as failed", 0),
     LOST_COORDINATOR(
-            "the coordinating host loses its power during a migration between two others", 0),
+            "the coordinating host loses its power during a migration of 30 s between two others",
+            0),
     FAILED_STOP("the host must be fenced, because a service can't be stopped", 0),
     DRAIN("the host is drained, and nothing fails", 0),
     KILLED_GUEST("the guest is killed", 2),
@@ -64,7 +65,10 @@ public enum Fault {
                 on.drain();
             }
             case LOST_COORDINATOR ->
-                    on.duringMigration(() -> on.untilFenced(cluster.coordinator()::cutPower));
+                    // Pacemaker restarts nothing if the migration ends before the new DC plans.
+                    on.duringMigration(
+                            Duration.ofSeconds(30),
+                            () -> on.untilFenced(cluster.coordinator()::cutPower));
             case FAILED_STOP -> failStop(on, host);
             case DRAIN -> on.drain();
             case KILLED_GUEST ->

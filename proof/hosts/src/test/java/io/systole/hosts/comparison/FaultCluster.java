@@ -141,8 +141,13 @@ public final class FaultCluster implements AutoCloseable {
 
     /// Moves vm1 to the host of vm2, and does something while it migrates.
     public void duringMigration(Runnable event) {
+        duringMigration(Duration.ofSeconds(10), event);
+    }
+
+    void duringMigration(Duration length, Runnable event) {
         var watch = cluster.watch();
-        cluster.nextTime("migrate_to", "vm1", "sleep 10; \"$agent\" migrate_to");
+        cluster.nextTime(
+                "migrate_to", "vm1", "sleep " + length.toSeconds() + "; \"$agent\" migrate_to");
         cluster.move("vm1", cluster.host(cluster.where("vm2")));
         until("vm1 is on its way", () -> watch.isUnderWay("migrate_to", "vm1"));
         pause(Duration.ofSeconds(2));
