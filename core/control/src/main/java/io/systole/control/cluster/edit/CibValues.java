@@ -210,6 +210,17 @@ public final class CibValues {
                         .isPresent();
     }
 
+    /// Returns whether the node may run beyond a broken network, whatever [#hasLeft] says: a controller that is cut off writes
+    /// `expected=down` for each node that it has not heard of. Without quorum, only a history that shows everything as stopped
+    /// rules that out.
+    public static boolean mayRunUnreached(Element document, NodeName host) {
+        if (LenientParser.isTrue(document.attribute("have-quorum", ""))
+                || isRemote(document, host)
+                || isMember(document, host)) return false;
+        return nodeState(document, host).flatMap(state -> state.child("lrm")).isEmpty()
+                || !ActiveOnHost.on(document, host).isEmpty();
+    }
+
     public static Optional<String> transientAttribute(
             Element document, NodeName host, String name) {
         return nodeState(document, host).stream()

@@ -234,7 +234,10 @@ public record ClusterView(
     /// Returns the host's state. A drained host counts as blocked or empty only when nothing is under way or due on it.
     public HostState host(NodeName host) {
         Element document = document();
-        if (CibValues.hasLeft(document, host)) return new HostState.Off();
+        if (CibValues.hasLeft(document, host))
+            return CibValues.mayRunUnreached(document, host) && snapshot.fencing(host).isEmpty()
+                    ? new HostState.Lost()
+                    : new HostState.Off();
         if (!CibValues.isOnline(document, host)) return new HostState.Lost();
         SortedSet<String> active = snapshot.active().on(host);
         if (CibValues.isShuttingDown(document, host) && !Drain.isOn(document, host))

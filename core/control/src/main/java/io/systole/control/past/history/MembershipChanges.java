@@ -65,6 +65,10 @@ final class MembershipChanges {
             var host = new NodeName(entry.attribute("uname", entry.id()));
             State was = states.get(host);
             State is = isRecordedAsDown(entry) ? State.OFF : state(document, host, was);
+            if (is == State.OFF
+                    && was != null
+                    && was != State.OFF
+                    && isUnreached(document, entry, host)) is = State.LOST;
             states.put(host, is);
             if (is == State.ONLINE) lastOnline.put(host, document);
             if (is == was || was == null) continue;
@@ -115,11 +119,20 @@ final class MembershipChanges {
         if (CibValues.isMember(document, host) || isOfStartingPacemaker(document))
             return was == null ? State.OFF : was;
         // A host that was shutting down and had no resources left has gone on purpose.
-        boolean wasLeaving =
-                was == State.ONLINE
-                        && CibValues.isShuttingDown(lastOnline.getOrDefault(host, document), host)
-                        && ranOn(host).isEmpty();
+        boolean wasLeaving = was == State.ONLINE && wasShuttingDown(host) && ranOn(host).isEmpty();
         return wasLeaving ? State.OFF : State.LOST;
+    }
+
+    /// Returns whether a host that is recorded as down may only be out of reach.
+    private boolean isUnreached(Element document, Element state, NodeName host) {
+        return CibValues.mayRunUnreached(document, host)
+                && !isWrittenAfterFencing(state)
+                && !wasShuttingDown(host);
+    }
+
+    private boolean wasShuttingDown(NodeName host) {
+        Element document = lastOnline.get(host);
+        return document != null && CibValues.isShuttingDown(document, host);
     }
 
     /// Returns whether the CIB is from a Pacemaker that has just started. Such a CIB has no state of any host, not even the local

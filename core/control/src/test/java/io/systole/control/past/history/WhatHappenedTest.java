@@ -40,6 +40,7 @@ class WhatHappenedTest {
     private final Map<String, String> operations = new TreeMap<>();
     private final List<JournalEntry> entries = new ArrayList<>();
     private String xen1 = ONLINE;
+    private boolean hasQuorum = true;
     private int second;
 
     @BeforeEach
@@ -89,8 +90,9 @@ class WhatHappenedTest {
 
     private void report() {
         String text =
-                "<cib num_updates='%d' have-quorum='1'><configuration><nodes><node id='1' uname='xen1'/><node id='2' uname='xen2'/></nodes><resources><primitive id='vm' %s/></resources></configuration><status>%s%s</status></cib>"
-                        .formatted(entries.size(), AGENT, host(1, xen1), host(2, ONLINE));
+                "<cib num_updates='%d' have-quorum='%b'><configuration><nodes><node id='1' uname='xen1'/><node id='2' uname='xen2'/></nodes><resources><primitive id='vm' %s/></resources></configuration><status>%s%s</status></cib>"
+                        .formatted(
+                                entries.size(), hasQuorum, AGENT, host(1, xen1), host(2, ONLINE));
         Element document =
                 ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
                         .root();
@@ -200,6 +202,41 @@ class WhatHappenedTest {
         result(1, "stop", 0);
         becomes(OFF);
         assertEquals(List.of("vm is stopped on xen1.", "xen1 has left the cluster."), events());
+    }
+
+    /// A controller that is cut off soon after its start writes `expected=down` for the hosts that it has never heard of.
+    @Test
+    void aHostWithoutQuorumDoesNotTakeTheOthersForGone() {
+        hasQuorum = false;
+        becomes(OFF);
+        assertEquals(List.of(Kind.LOST), hosts().stream().map(HostEvent::what).toList());
+    }
+
+    @Test
+    void aHostWithoutQuorumDoesNotTakeTheOthersForFenced() {
+        hasQuorum = false;
+        becomes(LOST);
+        becomes(OFF);
+        assertEquals(List.of(Kind.LOST), hosts().stream().map(HostEvent::what).toList());
+    }
+
+    @Test
+    void aHostCanBeConfirmedToBeOffWithoutQuorum() {
+        hasQuorum = false;
+        becomes(LOST);
+        operations.clear();
+        becomes(OFF + " crm-debug-origin='send_stonith_update'");
+        becomes(OFF);
+        assertEquals(
+                List.of(Kind.LOST, Kind.FENCED), hosts().stream().map(HostEvent::what).toList());
+    }
+
+    @Test
+    void aHostThatTakesTheQuorumWithItHasLeft() {
+        result(1, "stop", 0);
+        hasQuorum = false;
+        becomes(OFF);
+        assertEquals(List.of(Kind.LEFT), hosts().stream().map(HostEvent::what).toList());
     }
 
     @Test

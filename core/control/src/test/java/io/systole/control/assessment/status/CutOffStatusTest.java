@@ -1,0 +1,90 @@
+package io.systole.control.assessment.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.assessment.risk.ClusterStatus;
+import io.systole.control.cluster.report.DaemonReports;
+import io.systole.control.cluster.report.FenceAction;
+import io.systole.control.cluster.report.HostPrechecks;
+import io.systole.control.cluster.report.PastFencing;
+import io.systole.control.cluster.view.ClusterView;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import java.io.StringReader;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// xen1 has no quorum, and its CIB has `expected=down` for xen3. Pacemaker writes that for a host that has left or was fenced, but
+/// also if the controller of xen1 was cut off before it had heard of xen3.
+class CutOffStatusTest {
+    private static final Instant NOW = Instant.parse("2026-01-05T09:00:00Z");
+    private static final NodeName XEN3 = new NodeName("xen3");
+
+    @Test
+    void aHostWithoutAHistoryIsLost() {
+        HostStatus host = xen3("", List.of());
+        assertEquals(HostStatus.State.LOST, host.state());
+        assertFalse(host.safeToPowerOff());
+    }
+
+    @Test
+    void aHostWhoseVmWasNeverStoppedIsLost() {
+        HostStatus host = xen3(historyEndingWith("start"), List.of());
+        assertEquals(HostStatus.State.LOST, host.state());
+        assertFalse(host.safeToPowerOff());
+    }
+
+    @Test
+    void aHostThatHasStoppedItsVmHasLeft() {
+        assertTrue(xen3(historyEndingWith("stop"), List.of()).safeToPowerOff());
+    }
+
+    @Test
+    void aFencedHostIsOff() {
+        var fencing =
+                new PastFencing(XEN3, FenceAction.OFF, Optional.empty(), NOW, /* worked= */ true);
+        assertEquals(HostStatus.State.OFF, xen3("", List.of(fencing)).state());
+    }
+
+    private static String historyEndingWith(String task) {
+        return """
+        <lrm><lrm_resources><lrm_resource id='vm' class='ocf' provider='heartbeat' type='Xen'>
+          <lrm_rsc_op id='vm_last_0' operation='%s' interval='0' call-id='5' transition-key='1:1:0:dc' op-status='0' rc-code='0'/>
+        </lrm_resource></lrm_resources></lrm>
+        """
+                .formatted(task);
+    }
+
+    private static HostStatus xen3(String history, List<PastFencing> fencings) {
+        String text =
+                """
+                <cib have-quorum='0' dc-uuid='1'>
+                  <configuration>
+                    <nodes><node id='1' uname='xen1'/><node id='2' uname='xen2'/><node id='3' uname='xen3'/></nodes>
+                    <resources><primitive id='vm' class='ocf' provider='heartbeat' type='Xen'/></resources>
+                  </configuration>
+                  <status>
+                    <node_state id='1' uname='xen1' in_ccm='true' crmd='online' join='member' expected='member'/>
+                    <node_state id='2' uname='xen2' in_ccm='false' crmd='offline' join='down' expected='member'/>
+                    <node_state id='3' uname='xen3' in_ccm='false' crmd='offline' join='down' expected='down'>%s</node_state>
+                  </status>
+                </cib>
+                """
+                        .formatted(history);
+        Element document =
+                ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
+                        .root();
+        var snapshot =
+                new Snapshot(document, NOW, _ -> Policy.CONTINUITY)
+                        .with(new DaemonReports(Optional.empty(), fencings, HostPrechecks.NONE));
+        return ClusterStatus.of(snapshot, ClusterView.of(snapshot), Map.of()).hosts().getLast();
+    }
+}
