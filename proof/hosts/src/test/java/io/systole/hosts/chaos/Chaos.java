@@ -114,10 +114,19 @@ public final class Chaos {
     /// After all repairs, the host in standby must be drained.
     private static void settle(Cluster cluster, Daemons daemons) {
         retry("all is repaired", cluster::repair);
-        cluster.untilComplete();
-        daemons.startMissing();
+        untilAllAreBack(cluster, daemons);
+        // A host that was cut off may be fenced only now. When it joins, its CIB can replace
+        // changes that were made meanwhile.
+        cluster.untilIdle();
+        untilAllAreBack(cluster, daemons);
         for (Host host : cluster.hosts()) if (cluster.isOnStandby(host)) cluster.untilEmpty(host);
         cluster.untilIdle();
+    }
+
+    private static void untilAllAreBack(Cluster cluster, Daemons daemons) {
+        until("all hosts are on", () -> cluster.hosts().stream().allMatch(Host::isOn));
+        cluster.untilComplete();
+        daemons.startMissing();
     }
 
     /// Without standby, moves and bans, all guests must run.

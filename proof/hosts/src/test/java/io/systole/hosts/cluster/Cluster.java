@@ -163,9 +163,10 @@ public final class Cluster implements AutoCloseable {
     }
 
     /// Sends a signal to a host's scheduler daemon, Systole's or Pacemaker's own, but not to the shell that watches it.
+    /// `systoled` has the scheduler's jar in its class path here, and is not meant.
     public void signalScheduler(Host host, String signal) {
         host.run(
-                "pkill -%s -f '[s]ystole-schedulerd|^/usr/lib/pacemaker/pacemaker-schedulerd'"
+                "pkill -%s -f ' -[j]ar [^ ]*/systole-schedulerd.jar|^/usr/lib/pacemaker/pacemaker-schedulerd'"
                         .formatted(signal));
     }
 

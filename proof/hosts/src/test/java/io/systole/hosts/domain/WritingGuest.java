@@ -184,6 +184,9 @@ public final class WritingGuest {
         virsh(
                 "blockcopy %s hda %s --format %s --wait --transient-job"
                         .formatted(name, image, DomainText.format(image)));
+        // libvirt does not take this storage for shared, so the source of a migration gives the
+        // image back to root. QEMU must still be able to open it for a snapshot.
+        host().run("chmod a+r " + image);
         pivot();
         return image;
     }
