@@ -65,10 +65,8 @@ final class MembershipChanges {
             var host = new NodeName(entry.attribute("uname", entry.id()));
             State was = states.get(host);
             State is = isRecordedAsDown(entry) ? State.OFF : state(document, host, was);
-            if (is == State.OFF
-                    && was != null
-                    && was != State.OFF
-                    && isUnreached(document, entry, host)) is = State.LOST;
+            if (is == State.OFF && was != null && was != State.OFF)
+                is = stateOfDownHost(document, entry, host, was);
             states.put(host, is);
             if (is == State.ONLINE) lastOnline.put(host, document);
             if (is == was || was == null) continue;
@@ -123,11 +121,12 @@ final class MembershipChanges {
         return wasLeaving ? State.OFF : State.LOST;
     }
 
-    /// Returns whether a host that is recorded as down may only be out of reach.
-    private boolean isUnreached(Element document, Element state, NodeName host) {
-        return CibValues.mayRunUnreached(document, host)
-                && !isWrittenAfterFencing(state)
-                && !wasShuttingDown(host);
+    /// Returns the state of a host that is newly recorded as down. Without a shutdown or a fencing, it may be joining, or only be
+    /// out of reach.
+    private State stateOfDownHost(Element document, Element entry, NodeName host, State was) {
+        if (isWrittenAfterFencing(entry) || wasShuttingDown(host)) return State.OFF;
+        if (was == State.ONLINE && CibValues.isOnline(document, host)) return State.ONLINE;
+        return CibValues.mayRunUnreached(document, host) ? State.LOST : State.OFF;
     }
 
     private boolean wasShuttingDown(NodeName host) {

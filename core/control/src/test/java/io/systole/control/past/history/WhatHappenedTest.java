@@ -204,6 +204,18 @@ class WhatHappenedTest {
         assertEquals(List.of("vm is stopped on xen1.", "xen1 has left the cluster."), events());
     }
 
+    /// A CIB manager that has just started has only the attributes that were written since.
+    @Test
+    void aJoiningHostHasNotLeftWhenItsEntryIsCompleted() {
+        result(1, "stop", 0);
+        becomes(OFF);
+        becomes("in_ccm='true' crmd='online' expected='down'");
+        becomes("in_ccm='true' crmd='online' join='down' expected='down'");
+        becomes(ONLINE);
+        assertEquals(
+                List.of(Kind.LEFT, Kind.JOINED), hosts().stream().map(HostEvent::what).toList());
+    }
+
     /// A controller that is cut off soon after its start writes `expected=down` for the hosts that it has never heard of.
     @Test
     void aHostWithoutQuorumDoesNotTakeTheOthersForGone() {
