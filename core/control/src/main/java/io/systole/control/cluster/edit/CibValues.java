@@ -7,6 +7,7 @@ import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -210,15 +211,20 @@ public final class CibValues {
                         .isPresent();
     }
 
-    /// Returns whether the node may run beyond a broken network, whatever [#hasLeft] says: a controller that is cut off writes
-    /// `expected=down` for each node that it has not heard of. Without quorum, only a history that shows everything as stopped
-    /// rules that out.
+    /// Returns whether the node may run beyond a broken network, whatever [#hasLeft] says. A host that is cut off becomes its own
+    /// DC, and writes `expected=down` for the nodes other than the former DC, a moment before it writes `have-quorum`. So a
+    /// minority knows that a node has left only if no node is lost, and the node's history shows everything as stopped.
     public static boolean mayRunUnreached(Element document, NodeName host) {
-        if (LenientParser.isTrue(document.attribute("have-quorum", ""))
-                || isRemote(document, host)
-                || isMember(document, host)) return false;
-        return nodeState(document, host).flatMap(state -> state.child("lrm")).isEmpty()
-                || !ActiveOnHost.on(document, host).isEmpty();
+        var nodes = clusterNodes(document).keySet();
+        List<NodeName> absent = nodes.stream().filter(it -> !isMember(document, it)).toList();
+        boolean isMinority =
+                !LenientParser.isTrue(document.attribute("have-quorum", ""))
+                        || 2 * absent.size() > nodes.size();
+        return isMinority
+                && absent.stream().anyMatch(it -> host.isSame(it.value()))
+                && (absent.stream().anyMatch(it -> !hasLeft(document, it))
+                        || nodeState(document, host).flatMap(it -> it.child("lrm")).isEmpty()
+                        || !ActiveOnHost.on(document, host).isEmpty());
     }
 
     public static Optional<String> transientAttribute(

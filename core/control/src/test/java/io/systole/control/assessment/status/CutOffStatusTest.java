@@ -22,36 +22,55 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// xen1 has no quorum, and its CIB has `expected=down` for xen3. Pacemaker writes that for a host that has left or was fenced, but
-/// also if the controller of xen1 was cut off before it had heard of xen3.
+/// xen1 is alone, and its CIB has `expected=down` for xen3. Pacemaker writes that for a host that has left or was fenced, but
+/// also if xen1 was cut off and has become its own DC.
 class CutOffStatusTest {
     private static final Instant NOW = Instant.parse("2026-01-05T09:00:00Z");
     private static final NodeName XEN3 = new NodeName("xen3");
 
+    private boolean hasQuorum;
+    private String expectedOfXen2 = "down";
+    private List<PastFencing> fencings = List.of();
+
     @Test
     void aHostWithoutAHistoryIsLost() {
-        HostStatus host = xen3("", List.of());
-        assertEquals(HostStatus.State.LOST, host.state());
-        assertFalse(host.safeToPowerOff());
+        assertLost(xen3(""));
     }
 
     @Test
     void aHostWhoseVmWasNeverStoppedIsLost() {
-        HostStatus host = xen3(historyEndingWith("start"), List.of());
-        assertEquals(HostStatus.State.LOST, host.state());
-        assertFalse(host.safeToPowerOff());
+        assertLost(xen3(historyEndingWith("start")));
+    }
+
+    @Test
+    void thatHoldsBeforeTheLossOfTheQuorumIsWritten() {
+        hasQuorum = true;
+        assertLost(xen3(historyEndingWith("start")));
+    }
+
+    @Test
+    void anEmptyHostMayHoldTheQuorumWithALostOne() {
+        expectedOfXen2 = "member";
+        assertLost(xen3(historyEndingWith("stop")));
     }
 
     @Test
     void aHostThatHasStoppedItsVmHasLeft() {
-        assertTrue(xen3(historyEndingWith("stop"), List.of()).safeToPowerOff());
+        assertTrue(xen3(historyEndingWith("stop")).safeToPowerOff());
     }
 
     @Test
     void aFencedHostIsOff() {
-        var fencing =
-                new PastFencing(XEN3, FenceAction.OFF, Optional.empty(), NOW, /* worked= */ true);
-        assertEquals(HostStatus.State.OFF, xen3("", List.of(fencing)).state());
+        fencings =
+                List.of(
+                        new PastFencing(
+                                XEN3, FenceAction.OFF, Optional.empty(), NOW, /* worked= */ true));
+        assertEquals(HostStatus.State.OFF, xen3("").state());
+    }
+
+    private static void assertLost(HostStatus host) {
+        assertEquals(HostStatus.State.LOST, host.state());
+        assertFalse(host.safeToPowerOff());
     }
 
     private static String historyEndingWith(String task) {
@@ -63,22 +82,22 @@ class CutOffStatusTest {
                 .formatted(task);
     }
 
-    private static HostStatus xen3(String history, List<PastFencing> fencings) {
+    private HostStatus xen3(String history) {
         String text =
                 """
-                <cib have-quorum='0' dc-uuid='1'>
+                <cib have-quorum='%b' dc-uuid='1'>
                   <configuration>
                     <nodes><node id='1' uname='xen1'/><node id='2' uname='xen2'/><node id='3' uname='xen3'/></nodes>
                     <resources><primitive id='vm' class='ocf' provider='heartbeat' type='Xen'/></resources>
                   </configuration>
                   <status>
                     <node_state id='1' uname='xen1' in_ccm='true' crmd='online' join='member' expected='member'/>
-                    <node_state id='2' uname='xen2' in_ccm='false' crmd='offline' join='down' expected='member'/>
+                    <node_state id='2' uname='xen2' in_ccm='false' crmd='offline' join='down' expected='%s'/>
                     <node_state id='3' uname='xen3' in_ccm='false' crmd='offline' join='down' expected='down'>%s</node_state>
                   </status>
                 </cib>
                 """
-                        .formatted(history);
+                        .formatted(hasQuorum, expectedOfXen2, history);
         Element document =
                 ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
                         .root();
