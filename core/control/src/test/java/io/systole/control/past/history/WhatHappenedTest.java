@@ -216,7 +216,7 @@ class WhatHappenedTest {
                 List.of(Kind.LEFT, Kind.JOINED), hosts().stream().map(HostEvent::what).toList());
     }
 
-    /// A controller that is cut off soon after its start writes `expected=down` for the hosts that it has never heard of.
+    /// A cut-off host that becomes its own DC writes `expected=down` for the hosts other than the former DC.
     @Test
     void aHostWithoutQuorumDoesNotTakeTheOthersForGone() {
         hasQuorum = false;
