@@ -43,6 +43,7 @@ import io.systole.scheduler.precedence.MigrationPriority;
 import io.systole.scheduler.precedence.PromotableStopsLast;
 import io.systole.scheduler.precedence.ReplicasInTurn;
 import io.systole.scheduler.precedence.RoomOrders;
+import io.systole.scheduler.precedence.StopsAfterFencing;
 import io.systole.scheduler.precedence.UnmountsFirst;
 import io.systole.scheduler.preference.Preferences;
 import io.systole.scheduler.probe.ProbeScope;
@@ -226,9 +227,15 @@ public final class Scheduler {
     /// Adds orders that only save time or a needless stop. They come last, so that they change neither the actions nor the impact.
     private ActionPlan withOptionalOrders(ActionPlan due, ImpactAnalysis analysis) {
         ActionPlan plan = due;
-        // A resource that gives way to a recovery stops only once that recovery is certain.
-        if (input.policy().has(Behavior.HOLD_WITHOUT_CONSENT))
+        // A resource that gives way to a recovery, or loses a dependency, stops only once that is
+        // certain.
+        if (input.policy().has(Behavior.HOLD_WITHOUT_CONSENT)) {
             plan = new RoomOrders(situation, analysis::isDisplaced).addedTo(plan);
+            plan =
+                    new StopsAfterFencing(
+                                    situation, analysis::dependantsLostWith, analysis::hasOwnCause)
+                            .addedTo(plan);
+        }
         // A lost ticket may be the cause of a demotion, which then must not wait.
         if (input.policy().has(Behavior.STOP_PROMOTABLE_LAST)
                 && constraints.ticketEffects().isEmpty())

@@ -269,6 +269,17 @@ public final class ImpactAnalysis {
                 .isPresent();
     }
 
+    /// Returns the resources that are interrupted because a dependency, which has not failed itself, is lost with the node.
+    public Set<Primitive> dependantsLostWith(Node node) {
+        var dependants = new LinkedHashSet<Primitive>();
+        for (Interruption it : interruptions)
+            if (it.cause().kind() == InterruptionCause.HOST_LOST
+                    && !it.cause().isOwn()
+                    && situation.isActiveOn(it.cause().root(), node)
+                    && !situation.of(it.cause().root()).failed()) dependants.add(it.resource());
+        return dependants;
+    }
+
     /// Whether a change of the resource's definition calls for a restart or a stop.
     public boolean isRedefined(Primitive resource) {
         return directCauses.isRedefined(resource);
