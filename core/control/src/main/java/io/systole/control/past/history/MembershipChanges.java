@@ -74,10 +74,7 @@ final class MembershipChanges {
                     switch (is) {
                         case ONLINE -> Kind.JOINED;
                         case LOST -> Kind.LOST;
-                        case OFF ->
-                                was == State.LOST || isWrittenAfterFencing(entry)
-                                        ? Kind.FENCED
-                                        : Kind.LEFT;
+                        case OFF -> departure(entry, host, was);
                     };
             // Only a host that goes down without a shutdown takes resources with it.
             boolean isSudden = was == State.ONLINE && kind != Kind.LEFT;
@@ -95,6 +92,13 @@ final class MembershipChanges {
                             Optional.empty()));
         }
         return events;
+    }
+
+    /// Returns how a host has gone off. One that leaves in order keeps its history. Without that, the CIB is from a host that was
+    /// cut off just after its CIB manager had restarted, or a fencing was missed.
+    private Kind departure(Element entry, NodeName host, State was) {
+        if (was == State.LOST || isWrittenAfterFencing(entry)) return Kind.FENCED;
+        return wasShuttingDown(host) || entry.child("lrm").isPresent() ? Kind.LEFT : Kind.LOST;
     }
 
     /// Dates the loss of a host back to when the host fell silent. The other hosts can't change the CIB until Corosync gives the

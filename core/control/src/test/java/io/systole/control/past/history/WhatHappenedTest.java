@@ -41,6 +41,7 @@ class WhatHappenedTest {
     private final List<JournalEntry> entries = new ArrayList<>();
     private String xen1 = ONLINE;
     private boolean hasQuorum = true;
+    private boolean hasHistories = true;
     private int second;
 
     @BeforeEach
@@ -79,6 +80,8 @@ class WhatHappenedTest {
     }
 
     private String host(int id, String state) {
+        if (!hasHistories)
+            return "<node_state id='%1$d' uname='xen%1$d' %2$s/>".formatted(id, state);
         String own =
                 operations.entrySet().stream()
                         .filter(it -> it.getKey().startsWith("" + id))
@@ -220,6 +223,15 @@ class WhatHappenedTest {
     @Test
     void aHostWithoutQuorumDoesNotTakeTheOthersForGone() {
         hasQuorum = false;
+        becomes(OFF);
+        assertEquals(List.of(Kind.LOST), hosts().stream().map(HostEvent::what).toList());
+    }
+
+    /// Of two hosts, one that is cut off keeps its quorum. If its CIB manager has just restarted, it has no history of the other.
+    @Test
+    void aHostThatHasForgottenTheOtherDoesNotTakeItForGone() {
+        hasHistories = false;
+        becomes(OFF);
         becomes(OFF);
         assertEquals(List.of(Kind.LOST), hosts().stream().map(HostEvent::what).toList());
     }
