@@ -88,7 +88,7 @@ public final class Probes {
                         && awaitsRepeatedMonitor(primitive)) return;
                 for (Node node : state.toProbe()) {
                     if (!assignment.of(node).isClean()) continue;
-                    if (state.isStrayOn(node) && !mayRunOn(primitive, node)) continue;
+                    if (state.isStrayOn(node) && !takesOver(primitive, node)) continue;
                     Action probe = probe(primitive, node);
                     // A migration that no history shows may still be running on the node.
                     if (state instanceof MigrationState.PossiblyCopying)
@@ -127,9 +127,10 @@ public final class Probes {
             probeAfter(arrivals.hostsWithoutHistory(vm), vm, node);
     }
 
-    /// Whether the cluster would let a stray guest keep running after a probe has found it. If not, the guest is not probed, and
-    /// is left to the operator.
-    private boolean mayRunOn(Primitive vm, Node host) {
+    /// Whether a stray guest is probed. One that the cluster would then stop is left to the operator, except in a shutdown of the
+    /// cluster, after which it would lose its power.
+    private boolean takesOver(Primitive vm, Node host) {
+        if (situation.options().isShutDown()) return true;
         var scores = assignment.scores(vm);
         // A VM that can migrate needs any node that is not banned. Another VM must be allowed to
         // stay on its host.
