@@ -59,9 +59,11 @@ final class MemoryPreference {
         });
     }
 
-    /// A VM whose migration only gives way to a recovery will still need memory beside its partner.
+    /// A VM that stays only for this plan, to give way to a recovery or to avoid an interruption, will still need memory beside its partner.
     private static boolean followsLater(FixedPlacement fixed) {
-        return fixed instanceof Hold hold && hold.reason() instanceof HoldReason.GivesWay;
+        return fixed instanceof Hold hold
+                && (hold.reason() instanceof HoldReason.GivesWay
+                        || hold.reason() instanceof HoldReason.Spares);
     }
 
     /// Returns `best`, or a better node for the resource and those that must run with it.
