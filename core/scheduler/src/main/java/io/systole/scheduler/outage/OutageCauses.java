@@ -293,11 +293,15 @@ final class OutageCauses {
         }
         if (couldLeave) return directCauses.of(resource).map(kind -> new Cause(kind, chain));
         // No other resource has a cause. So a dependency (any link after the first) is the cause
-        // itself if it is down, or boots now.
+        // itself if it is down, boots now, or gives its promoted role to another instance.
         if (chain.size() > 1 && isDown(resource))
             return Optional.of(new Cause(directCauses.fallback(resource), chain));
         if (chain.size() > 1 && !situation.of(resource).isActive() && !plan.probes(resource))
             return Optional.of(new Cause(InterruptionCause.DEPENDENCY_STARTS, chain));
+        if (chain.size() > 1
+                && effects.has(resource, Task.DEMOTE)
+                && !effects.has(resource, Task.PROMOTE))
+            return Optional.of(new Cause(InterruptionCause.RELOCATED, chain));
         chain.removeLast();
         return Optional.empty();
     }
