@@ -60,7 +60,8 @@ record DepartureOrders(
         var usedNow =
                 serving.now(supplier.resource(), supplier.task(), situation.of(user).active());
         // A dependant that stays on a node which loses its instance, or a member of it, does not
-        // survive that failure, if the ordering is mandatory and has no minimum.
+        // survive that failure, even if another instance takes the place. The ordering must be
+        // mandatory and have no minimum.
         if (servedBy != ServedBy.NOTHING
                 && minimum.isEmpty()
                 && pair.force() == Force.MANDATORY_INVERSE
@@ -68,7 +69,8 @@ record DepartureOrders(
                 && staysOnItsNode(user))
             for (Primitive server : usedNow)
                 if (situation.of(server).failed()
-                        && (servedBy != ServedBy.SAME_NODE || assignment.node(server).isEmpty()))
+                        && (servedBy != ServedBy.SAME_NODE
+                                || !assignment.node(server).equals(assignment.node(user))))
                     restartAfter(new Event(server, supplier.task()), dependant);
         // No single instances can be picked out, so the whole supplier waits.
         if (servedBy == ServedBy.ALL || (servedBy == ServedBy.NOTHING && usedNow.isEmpty())) {

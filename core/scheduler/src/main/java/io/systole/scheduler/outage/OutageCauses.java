@@ -286,7 +286,8 @@ final class OutageCauses {
         next.sort(Comparator.comparing(it -> !it.isUnique() && situation.isOnLeavingNode(it)));
         for (Primitive culprit : next) {
             if (isOnlyDownElsewhere(culprit, resource, next)) continue;
-            // A probe on a node beyond `clone-max` leaves such an instance. Its absence stops nothing.
+            // A probe on a node beyond `clone-max` leaves such an instance. Its absence stops
+            // nothing.
             if (culprit.isRemoved() && !situation.of(culprit).isActive()) continue;
             var found = follow(culprit, chain, seen);
             if (found.isPresent()) return found;
