@@ -51,6 +51,7 @@ final class DelayJudge {
 
     private final Map<String, List<Instant>> starts = new HashMap<>();
     private final Map<String, Instant> deathsInMigration = new HashMap<>();
+    private final Map<Health.Place, Instant> endsOfResyncs = new HashMap<>();
 
     /// When storage was last seen to hang. No recovery is possible then, and each agent is slow.
     private Instant lastHang = Instant.EPOCH;
@@ -84,6 +85,10 @@ final class DelayJudge {
             health.unwatched.add(event.text(0));
         if (event.kind() == Event.Kind.CRASH && cluster.migrations().containsKey(event.text(0)))
             deathsInMigration.put(event.text(0), cluster.now());
+        if (event.kind() == Event.Kind.RESYNC)
+            endsOfResyncs.put(
+                    new Health.Place(event.text(0), event.host(1)),
+                    cluster.now().plus(event.duration(2)));
     }
 
     /// A migrating VM has no monitor. Only its failed `migrate_to` shows the crash, and `systoled` has yet to report why.
@@ -135,7 +140,8 @@ final class DelayJudge {
     private Optional<Exemption> whyItWaits(String vm, List<AgentCall> migrations) {
         if (!isNoticeablyDown(vm)) return Optional.of(Exemption.UNNOTICED_CRASH);
         if (awaitsStrandedPartner(vm)) return Optional.of(Exemption.PARTNER);
-        if (awaitsService(vm) || awaitsLink(vm)) return Optional.of(Exemption.DEPENDENCY_DOWN);
+        if (awaitsService(vm) || awaitsLink(vm) || awaitsResync(vm))
+            return Optional.of(Exemption.DEPENDENCY_DOWN);
         return migrations.stream()
                 .flatMap(it -> need(vm, it).stream())
                 .findFirst()
@@ -253,6 +259,21 @@ final class DelayJudge {
                     return copies.stream()
                             .anyMatch(it -> cluster.storage().isCut(disk, copies.getFirst(), it));
                 });
+    }
+
+    /// On each host that is open to it, the copy of its disk is behind.
+    private boolean awaitsResync(String vm) {
+        var open = cluster.hosts().stream().filter(it -> health.isOpen(it, vm)).toList();
+        return !open.isEmpty()
+                && layout.disks().stream()
+                        .filter(it -> it.machine().equals(vm) && it.promoted())
+                        .anyMatch(disk ->
+                                open.stream().allMatch(it -> isBehind(disk.resource(), it.name())));
+    }
+
+    private boolean isBehind(String disk, NodeName host) {
+        return cluster.now()
+                .isBefore(endsOfResyncs.getOrDefault(new Health.Place(disk, host), Instant.EPOCH));
     }
 
     /// It can't start on a drained or banned host, where a VM that it may have to run with stays after a failed migration.
