@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /// Runs many small clusters through random events, each from its own seed, always the same ones.
 ///
-/// `systole.simulation.transitions` is the total number of transitions (`-Psimulation`: a million, which takes over an hour on two cores and
+/// `systole.simulation.transitions` is the total number of transitions (`-Psimulation`: a million, which can take an hour on two cores and
 /// reports its progress), `systole.simulation.seed` the first seed, `systole.simulation.threads` the number of parallel walks. A walk ends at
 /// its first broken promise.
 class RandomSimulationIT {
