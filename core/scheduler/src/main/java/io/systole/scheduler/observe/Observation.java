@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -400,10 +401,20 @@ public final class Observation {
 
     /// Whether the node itself is in maintenance mode.
     public boolean isInMaintenance(NodeName node) {
+        return is(node, NodeCondition::maintenance);
+    }
+
+    /// Whether the node must be fenced before its resources are recovered.
+    public boolean isUnclean(NodeName node) {
+        return is(node, NodeCondition::unclean);
+    }
+
+    private boolean is(NodeName node, Predicate<NodeCondition> condition) {
         return situation
                 .inventory()
                 .node(node.value())
-                .filter(it -> situation.of(it).maintenance())
+                .map(situation::of)
+                .filter(condition)
                 .isPresent();
     }
 

@@ -231,13 +231,18 @@ public record ClusterView(
         return Drain.isOn(document, other) && !isLater;
     }
 
+    /// Whether a host that is recorded as down may only be out of reach. One of two hosts keeps its quorum when it is cut off, so
+    /// there only the other's resources show that. A host that has left them running in maintenance mode is not unclean.
+    private boolean mayStillRun(NodeName host) {
+        return (CibValues.mayRunUnreached(document(), host) && snapshot.fencing(host).isEmpty())
+                || (!snapshot.active().on(host).isEmpty() && snapshot.observe().isUnclean(host));
+    }
+
     /// Returns the host's state. A drained host counts as blocked or empty only when nothing is under way or due on it.
     public HostState host(NodeName host) {
         Element document = document();
         if (CibValues.hasLeft(document, host))
-            return CibValues.mayRunUnreached(document, host) && snapshot.fencing(host).isEmpty()
-                    ? new HostState.Lost()
-                    : new HostState.Off();
+            return mayStillRun(host) ? new HostState.Lost() : new HostState.Off();
         if (!CibValues.isOnline(document, host)) return new HostState.Lost();
         SortedSet<String> active = snapshot.active().on(host);
         if (CibValues.isShuttingDown(document, host) && !Drain.isOn(document, host))

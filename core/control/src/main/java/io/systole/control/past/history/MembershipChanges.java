@@ -3,6 +3,7 @@ package io.systole.control.past.history;
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibReader;
+import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.past.trace.HostEvent;
 import io.systole.control.past.trace.HostEvent.Kind;
@@ -130,7 +131,8 @@ final class MembershipChanges {
     private State stateOfDownHost(Element document, Element entry, NodeName host, State was) {
         if (isWrittenAfterFencing(entry) || wasShuttingDown(host)) return State.OFF;
         if (was == State.ONLINE && CibValues.isOnline(document, host)) return State.ONLINE;
-        return CibValues.mayRunUnreached(document, host) ? State.LOST : State.OFF;
+        boolean isEmpty = ActiveOnHost.on(document, host).isEmpty();
+        return isEmpty && !CibValues.mayRunUnreached(document, host) ? State.OFF : State.LOST;
     }
 
     private boolean wasShuttingDown(NodeName host) {

@@ -30,6 +30,8 @@ class CutOffStatusTest {
 
     private boolean hasQuorum;
     private String expectedOfXen2 = "down";
+    private boolean hasXen2 = true;
+    private boolean isInMaintenance;
     private List<PastFencing> fencings = List.of();
 
     @Test
@@ -46,6 +48,22 @@ class CutOffStatusTest {
     void thatHoldsBeforeTheLossOfTheQuorumIsWritten() {
         hasQuorum = true;
         assertLost(xen3(historyEndingWith("start")));
+    }
+
+    /// One of two hosts keeps its quorum.
+    @Test
+    void thatHoldsForTwoHosts() {
+        hasXen2 = false;
+        hasQuorum = true;
+        assertLost(xen3(historyEndingWith("start")));
+    }
+
+    @Test
+    void oneOfTwoHostsMayLeaveItsVmRunningInMaintenanceMode() {
+        hasXen2 = false;
+        hasQuorum = true;
+        isInMaintenance = true;
+        assertEquals(HostStatus.State.OFF, xen3(historyEndingWith("start")).state());
     }
 
     @Test
@@ -83,21 +101,32 @@ class CutOffStatusTest {
     }
 
     private HostStatus xen3(String history) {
+        String stateOfXen2 =
+                "<node_state id='2' uname='xen2' in_ccm='false' crmd='offline' join='down' expected='%s'/>"
+                        .formatted(expectedOfXen2);
         String text =
                 """
                 <cib have-quorum='%b' dc-uuid='1'>
                   <configuration>
-                    <nodes><node id='1' uname='xen1'/><node id='2' uname='xen2'/><node id='3' uname='xen3'/></nodes>
+                    <crm_config>
+                      <cluster_property_set id='options'><nvpair id='mode' name='maintenance-mode' value='%b'/></cluster_property_set>
+                    </crm_config>
+                    <nodes><node id='1' uname='xen1'/>%s<node id='3' uname='xen3'/></nodes>
                     <resources><primitive id='vm' class='ocf' provider='heartbeat' type='Xen'/></resources>
                   </configuration>
                   <status>
                     <node_state id='1' uname='xen1' in_ccm='true' crmd='online' join='member' expected='member'/>
-                    <node_state id='2' uname='xen2' in_ccm='false' crmd='offline' join='down' expected='%s'/>
+                    %s
                     <node_state id='3' uname='xen3' in_ccm='false' crmd='offline' join='down' expected='down'>%s</node_state>
                   </status>
                 </cib>
                 """
-                        .formatted(hasQuorum, expectedOfXen2, history);
+                        .formatted(
+                                hasQuorum,
+                                isInMaintenance,
+                                hasXen2 ? "<node id='2' uname='xen2'/>" : "",
+                                hasXen2 ? stateOfXen2 : "",
+                                history);
         Element document =
                 ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
                         .root();

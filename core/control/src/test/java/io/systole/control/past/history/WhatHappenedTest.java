@@ -236,6 +236,14 @@ class WhatHappenedTest {
         assertEquals(List.of(Kind.LOST), hosts().stream().map(HostEvent::what).toList());
     }
 
+    /// Of two hosts, one that is cut off writes `expected=down` for the other if its own controller restarts meanwhile.
+    @Test
+    void aHostWhoseVmWasNeverStoppedHasNotLeft() {
+        becomes(OFF);
+        becomes(OFF);
+        assertEquals(List.of(Kind.LOST), hosts().stream().map(HostEvent::what).toList());
+    }
+
     @Test
     void aHostWithoutQuorumDoesNotTakeTheOthersForFenced() {
         hasQuorum = false;
