@@ -154,6 +154,11 @@ public final class SimulatedCluster implements Cluster {
         return time.next().orElse(time.now());
     }
 
+    /// Returns whether an event is due at this time or earlier. A cluster whose hosts are all off has none.
+    public boolean hasEventUntil(Instant end) {
+        return time.next().filter(it -> !it.isAfter(end)).isPresent();
+    }
+
     /// Advances to the next event and runs everything due then.
     public void step() {
         time.runTo(nextEvent());

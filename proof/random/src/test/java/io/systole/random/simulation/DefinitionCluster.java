@@ -209,7 +209,7 @@ final class DefinitionCluster {
 
     private void pass(Duration time) {
         Instant end = cluster.now().plus(time);
-        while (!cluster.nextEvent().isAfter(end)) {
+        while (cluster.hasEventUntil(end)) {
             cluster.step();
             judge.update();
         }
