@@ -83,7 +83,17 @@ final class DefinitionEdit {
                                 "From its next start on, %s uses %s."
                                         .formatted(vm.id(), it.describe()))
                         .toList();
-        return new Change(definition, /* waiting= */ changes, /* needsRestart= */ true, remarks);
+        var waiting = changes.stream().filter(it -> !isInEffect(it, definition, guest)).toList();
+        return new Change(definition, waiting, /* needsRestart= */ true, remarks);
+    }
+
+    /// Whether the edit only names the image that the guest uses. As a pending edit it would hide the guest's next snapshot.
+    private static boolean isInEffect(
+            DeviceChange edit, Definition definition, Optional<Definition> guest) {
+        return edit.isOfImage()
+                && guest.isPresent()
+                && DomainComparison.between(definition, guest.get()).stream()
+                        .noneMatch(it -> it.key().equals(edit.key()));
     }
 
     /// Refuses a definition that names an outdated disk image. The file may date from before a disk snapshot or a pivot
