@@ -3,6 +3,7 @@ package io.systole.control.request.lifecycle;
 import io.systole.cib.document.Element;
 import io.systole.control.CibStore;
 import io.systole.control.ClusterReply;
+import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.ResourceRelease;
 import io.systole.control.request.execution.OperatedCluster;
 import io.systole.model.NameList;
@@ -35,7 +36,11 @@ record HistoryEraser(OperatedCluster cluster, String remedy) {
                         VmFailure.Kind.FAILED,
                         "The history of %s can't be erased (%s). %s"
                                 .formatted(NameList.and(left), error, remedy));
-            if (!cluster.now().isBefore(next)) {
+            // The result of a running operation would bring the history back.
+            if (left.stream().anyMatch(ActiveOnHost.in(document)::isBusy))
+                error = "an operation is under way";
+            else if (!cluster.now().isBefore(next)) {
+                error = "no answer";
                 for (String resource : left)
                     error = cluster.cluster().cleanUp(resource).refusal().orElse(error);
                 next = cluster.now().plus(BETWEEN_ATTEMPTS);
