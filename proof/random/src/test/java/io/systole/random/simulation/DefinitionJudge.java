@@ -46,6 +46,8 @@ final class DefinitionJudge {
         OLD_IMAGE_FROM_BACKUP,
         OLD_STATE_IN_WINDOW,
         OLD_STATE_WHILE_HINDERED,
+        /// The restored definition has named a former state directory.
+        OLD_STATE_FROM_BACKUP,
         /// A VM has needed `systole edit` after the faults had ended.
         LEFT_TO_OPERATOR
     }
@@ -198,23 +200,28 @@ final class DefinitionJudge {
     private void judge(String name, Vm vm, SimulatedGuest guest) {
         SimulatedGuest.Boot boot = guest.boots().getLast();
         count(Count.BOOTS);
+        boolean isFromBackup =
+                !boot.readAt().isAfter(restored.getOrDefault(boot.host(), Instant.EPOCH));
         if (boot.lostWrites()) {
             if (boot.lastWrite() >= vm.images.secured)
                 count(
                         vm.images.isOverdue
                                 ? Count.OLD_IMAGE_WHILE_HINDERED
                                 : Count.OLD_IMAGE_IN_WINDOW);
-            else if (!boot.readAt().isAfter(restored.getOrDefault(boot.host(), Instant.EPOCH)))
-                count(Count.OLD_IMAGE_FROM_BACKUP);
+            else if (isFromBackup) count(Count.OLD_IMAGE_FROM_BACKUP);
             else
                 broken.accept(
                         "%s boots on %s from the outdated image %s"
                                 .formatted(name, boot.host(), boot.image()));
         }
         if (boot.lostState()) {
-            if (boot.state() < vm.states.secured)
-                broken.accept("%s boots on %s with outdated state".formatted(name, boot.host()));
-            count(vm.states.isOverdue ? Count.OLD_STATE_WHILE_HINDERED : Count.OLD_STATE_IN_WINDOW);
+            if (boot.state() >= vm.states.secured)
+                count(
+                        vm.states.isOverdue
+                                ? Count.OLD_STATE_WHILE_HINDERED
+                                : Count.OLD_STATE_IN_WINDOW);
+            else if (isFromBackup) count(Count.OLD_STATE_FROM_BACKUP);
+            else broken.accept("%s boots on %s with outdated state".formatted(name, boot.host()));
         }
         // After a loss, the guest is on another image than before, which is a change like any
         // other.
