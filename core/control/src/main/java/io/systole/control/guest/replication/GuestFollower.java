@@ -2,11 +2,8 @@ package io.systole.control.guest.replication;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.DefinitionVersion;
-import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.OutdatedDisk;
-import io.systole.cib.status.RecordedMigration;
 import io.systole.control.CibStore;
-import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.DefinitionNotes;
 import io.systole.control.cluster.edit.EditedDefinitions;
 import io.systole.control.cluster.edit.FollowedDisks;
@@ -19,19 +16,16 @@ import io.systole.control.guest.facts.GuestTracker;
 import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.control.guest.replication.DefinitionHelper.Inspection;
 import io.systole.control.guest.replication.DefinitionHelper.NewVersion;
-import io.systole.model.AgentName;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -148,7 +142,7 @@ public final class GuestFollower {
         Element document = cluster.document();
         boolean isCibUnchanged = document == settledCib;
         if (!isCibUnchanged)
-            candidates = writer.isOnline(document) ? possibleGuests(document) : List.of();
+            candidates = writer.isOnline(document) ? PossibleGuests.on(host, document) : List.of();
         hasAnswered = false;
         Inspection answer = candidates.isEmpty() ? Inspection.NONE : helper.inspect(candidates);
         hasAnswered = true;
@@ -186,35 +180,6 @@ public final class GuestFollower {
                 verdicts.values().stream().allMatch(it -> it.notes().outdatedDisks().isEmpty());
         settledCib = isSettled ? document : null;
         lastAnswer = answer;
-    }
-
-    /// Returns the VMs whose guests may run on this host, without running the scheduler. The root helper skips those that don't.
-    ///
-    /// The histories can lag behind for as long as a transition waits: a guest has arrived before its `migrate_from` begins, and
-    /// keeps running between a clean-up and the next probe. So the targets of migrations count, and so does a VM that has
-    /// no history here.
-    private List<String> possibleGuests(Element document) {
-        var histories = OperationHistories.of(document);
-        var active = new ActiveOnHost(document, histories);
-        Set<String> here = new HashSet<>(active.on(host));
-        for (RecordedMigration it : histories.migrations())
-            if (it.isDeparture()
-                    && it.goesTo(host.value())
-                    && active.on(new NodeName(it.source())).contains(it.resource()))
-                here.add(it.resource());
-        return ResourceSettings.all(document)
-                .filter(it -> it.is("primitive") && mayBeVm(it))
-                .map(Element::id)
-                .filter(it -> here.contains(it) || histories.entries(host.value(), it).isEmpty())
-                .toList();
-    }
-
-    /// A resource without a type has that of its template.
-    private static boolean mayBeVm(Element primitive) {
-        return primitive
-                .attribute("type")
-                .map(it -> new AgentName(primitive.attribute("class", ""), "", it).isLibvirtOrXen())
-                .orElse(true);
     }
 
     /// Fills `verdicts` from the reports, and returns the CIB with the resulting notes. A verdict says what the differences

@@ -1,0 +1,66 @@
+package io.systole.control.guest.replication;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.model.NodeName;
+import java.io.StringReader;
+import org.junit.jupiter.api.Test;
+
+class PossibleGuestsTest {
+    private static final String STARTED = history("start", 0, 0);
+    private static final String STOPPED = history("stop", 0, 0);
+    private static final String ABSENT = history("monitor", 7, 7);
+    private static final String REPORTED =
+            """
+            <transient_attributes id="t"><instance_attributes id="i">
+              <nvpair id="f" name="#systole-facts" value="web running 1000 web"/>
+            </instance_attributes></transient_attributes>
+            """;
+
+    private static String history(String task, int result, int expected) {
+        return """
+        <lrm><lrm_resources><lrm_resource id="web" class="ocf" provider="heartbeat" type="VirtualDomain">
+          <lrm_rsc_op id="web_last_0" operation="%s" call-id="1" rc-code="%d" op-status="0" interval="0" transition-key="1:1:%d:x"/>
+        </lrm_resource></lrm_resources></lrm>
+        """
+                .formatted(task, result, expected);
+    }
+
+    private static boolean isSoughtOnXen1(String xen1, String xen2) {
+        String cib =
+                """
+                <cib>
+                  <configuration>
+                    <nodes><node id="1" uname="xen1"/><node id="2" uname="xen2"/></nodes>
+                    <resources><primitive id="web" class="ocf" provider="heartbeat" type="VirtualDomain"/></resources>
+                  </configuration>
+                  <status>
+                    <node_state id="1" uname="xen1" in_ccm="true" crmd="online">%s</node_state>
+                    <node_state id="2" uname="xen2" in_ccm="true" crmd="online">%s</node_state>
+                  </status>
+                </cib>
+                """;
+        var parsed = XmlTreeReader.parse(new StringReader(cib.formatted(xen1, xen2)), "a test");
+        return PossibleGuests.on(new NodeName("xen1"), ((XmlTreeReader.Parsed.Tree) parsed).root())
+                .contains("web");
+    }
+
+    @Test
+    void aGuestThatMayHaveOutlivedItsStopIsFollowed() {
+        assertTrue(isSoughtOnXen1(STOPPED, ABSENT));
+    }
+
+    @Test
+    void aGuestThatWasStartedByHandIsFollowedOnceItIsReported() {
+        assertFalse(isSoughtOnXen1(ABSENT, STOPPED));
+        assertTrue(isSoughtOnXen1(ABSENT + REPORTED, STOPPED));
+    }
+
+    @Test
+    void aSecondGuestIsNotFollowed() {
+        assertFalse(isSoughtOnXen1(STOPPED + REPORTED, STARTED));
+        assertFalse(isSoughtOnXen1(STOPPED + REPORTED, ABSENT + REPORTED));
+    }
+}
