@@ -11,6 +11,7 @@ import io.systole.scheduler.replanning.PlanRestrictions;
 import io.systole.scheduler.replanning.PlanReview;
 import io.systole.scheduler.situation.ResourceActivity;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Holds a resource that would be stopped because its node shuts down, if the resource can still migrate live later: once an
 /// unfinished migration has ended, or after the backoff of a failed one.
@@ -44,19 +45,31 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
                         .anyMatch(it -> review.assignment().of(it.target()).isUsable());
     }
 
-    /// Whether a VM has no node while resources are held for another VM, whose migration is about to be settled. They may be
-    /// what it needs on a target.
+    /// Whether a VM has no node while the migration of another VM is about to be settled. That VM may then free a target, if the
+    /// two are colocated, or if resources are held for it.
     private boolean mayGetTargetSoon(Interruption interruption) {
         Primitive vm = interruption.resource();
         return interruption.hasNoPlace()
                 && vm.isMigratable()
                 && review.situation().of(interruption.from()).shuttingDown()
                 && review.running().canBeHeld(vm)
-                && review.holds().inPlace().stream()
-                        .anyMatch(it ->
-                                it.reason() instanceof HoldReason.NeededBy need
-                                        && need.user() != vm
-                                        && isAboutToBeSettled(need.user()));
+                && Stream.concat(usersOfHeldResources(), partners(vm))
+                        .anyMatch(it -> it != vm && isAboutToBeSettled(it));
+    }
+
+    private Stream<Primitive> usersOfHeldResources() {
+        return review.holds().inPlace().stream()
+                .flatMap(it ->
+                        it.reason() instanceof HoldReason.NeededBy need
+                                ? Stream.of(need.user())
+                                : Stream.empty());
+    }
+
+    /// Returns the resources that the VM must run with, or must avoid.
+    private Stream<Primitive> partners(Primitive vm) {
+        return review.running().colocations(vm).stream()
+                .filter(it -> it.score().isMandatory())
+                .mapMulti((it, found) -> it.primary().forEachPrimitive(found));
     }
 
     /// The wait for a fit host ends with the deadline of a shutdown.
