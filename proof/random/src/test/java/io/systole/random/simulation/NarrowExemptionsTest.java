@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,6 +44,7 @@ class NarrowExemptionsTest {
                     NONE       | without COUNT_MEASURED_MEMORY    | partner-is-recovered-where-both-fit | overfills
                     NONE       | misread vm10 priority 0          | role-moves-for-a-more-important-vm | left down
                     NONE       | without RECOVER_BEFORE_MIGRATING | start-waits-for-an-optional-dependency | s longer than in an idle cluster
+                    NONE       | without RECOVER_BEFORE_MIGRATING | recovery-comes-first-although-one-copy-is-behind | s longer than in an idle cluster
                     """)
     void aPlantedDefectIsCaughtBeside(
             Distraction distraction, String defect, String name, String finding)
@@ -54,6 +56,19 @@ class NarrowExemptionsTest {
         Script planted = withDefect(Event.parse(defect), script);
         String kind = assertThrows(Finding.class, planted::play).kind();
         assertTrue(kind.contains(finding), kind);
+    }
+
+    @Test
+    void anUnsavedStateIsCaughtAfterARestore() throws IOException {
+        Path file = ScriptsTest.SCRIPTS.resolve("state-is-current-after-an-earlier-restore.txt");
+        Script planted =
+                Script.parse(
+                        Files.readString(file)
+                                .replace(
+                                        "manage-definitions",
+                                        "manage-definitions\nplant inspects-nothing"));
+        String kind = assertThrows(Finding.class, planted::judge).kind();
+        assertTrue(kind.contains("outdated state"), kind);
     }
 
     /// A resource is misread only once it runs, or once a shutdown has stopped it.

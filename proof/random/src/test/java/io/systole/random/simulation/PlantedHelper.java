@@ -16,6 +16,8 @@ record PlantedHelper(DefinitionHelper helper, Defect defect) implements Definiti
         FORGETS_LACKING_HOSTS,
         /// Only snapshots are followed, not commits and pivots.
         SEES_ONLY_OVERLAYS,
+        /// So it saves no TPM state, either.
+        INSPECTS_NOTHING,
         NEVER_FETCHES
     }
 
@@ -26,7 +28,7 @@ record PlantedHelper(DefinitionHelper helper, Defect defect) implements Definiti
 
     @Override
     public Inspection inspect(List<String> vms) throws IOException {
-        Inspection found = helper.inspect(vms);
+        Inspection found = helper.inspect(defect == Defect.INSPECTS_NOTHING ? List.of() : vms);
         if (defect != Defect.SEES_ONLY_OVERLAYS) return found;
         return new Inspection(
                 found.reports().stream()
