@@ -102,7 +102,7 @@ final class ReplanningLoop {
         if (policy.has(Behavior.RECOVER_BEFORE_MIGRATING))
             best = withRecoveriesFirst(withoutDeferredMigrations(best), standing);
         best = withMigrationsHeld(best, AwaitedJobs::holds, /* mayDelayShutdown= */ true);
-        return withMigrationsHeld(best, it -> it.memory().holds(), /* mayDelayShutdown= */ false);
+        return withoutOverfills(best);
     }
 
     /// Releases the VMs that lacked room only for moves that the best plan does not make, if one of them can then leave.
@@ -137,19 +137,42 @@ final class ReplanningLoop {
         for (Holds others :
                 List.of(plan.holds(), plan.holdsWithTargets(), plan.holdsWithAllPlaces()))
             for (List<Hold> holds : allThenEach) {
-                Holds rest = others.without(holds.stream().map(Hold::resource).toList());
-                Result waiting = runRounds(planning.apply(holdPlanner.withCompanions(rest, holds)));
-                if (waiting.plan().holds().inPlace().containsAll(holds)
-                        && waiting.plan()
-                                .cost()
-                                .without(
-                                        leavingInstances(
-                                                plan.feasible(), waiting.plan().feasible()))
-                                .isNoHigherThan(plan.cost(), mayDelayShutdown)
-                        && waiting.plan().urgent().includesBesideShutdowns(plan.urgent()))
-                    return withMigrationsHeld(waiting, wanted, mayDelayShutdown);
+                Optional<Result> waiting = harmlessWait(plan, others, holds, mayDelayShutdown);
+                if (waiting.isPresent())
+                    return withMigrationsHeld(waiting.get(), wanted, mayDelayShutdown);
             }
         return best;
+    }
+
+    /// Holds the VMs that lack memory. One that can't stay by itself may be following a clone's instance or role that moves for
+    /// another VM, so it is then held together with each of those in turn.
+    private Result withoutOverfills(Result bestSoFar) {
+        Result best =
+                withMigrationsHeld(
+                        bestSoFar, it -> it.memory().holds(), /* mayDelayShutdown= */ false);
+        CandidatePlan plan = best.plan();
+        for (List<Hold> pair : plan.feasible().memory().pairsOfHolds(MAX_SINGLE_MOVES)) {
+            if (plan.holds().inPlace().containsAll(pair)) continue;
+            Optional<Result> waiting =
+                    harmlessWait(plan, plan.holds(), pair, /* mayDelayShutdown= */ false);
+            if (waiting.isPresent()) return withoutOverfills(waiting.get());
+        }
+        return best;
+    }
+
+    /// Returns the plan with these `holds` beside the `others`, if it is no worse than `plan`.
+    private Optional<Result> harmlessWait(
+            CandidatePlan plan, Holds others, List<Hold> holds, boolean mayDelayShutdown) {
+        Holds rest = others.without(holds.stream().map(Hold::resource).toList());
+        Result result = runRounds(planning.apply(holdPlanner.withCompanions(rest, holds)));
+        CandidatePlan waiting = result.plan();
+        return waiting.holds().inPlace().containsAll(holds)
+                        && waiting.cost()
+                                .without(leavingInstances(plan.feasible(), waiting.feasible()))
+                                .isNoHigherThan(plan.cost(), mayDelayShutdown)
+                        && waiting.urgent().includesBesideShutdowns(plan.urgent())
+                ? Optional.of(result)
+                : Optional.empty();
     }
 
     /// Returns the instances that had to stop for a drain or a shutdown anyway, so that their new interruption is no cost of the holds.

@@ -259,7 +259,8 @@ public final class Schedule {
         var found = new ArrayList<MemoryShortfall>();
         for (Hold hold : assignment().holds().inPlace())
             if (hold.reason() instanceof HoldReason.LacksMemory(var it)
-                    && hosts.contains(hold.node().name())) found.add(it);
+                    && hosts.contains(hold.node().name())
+                    && !found.contains(it)) found.add(it);
         return found;
     }
 

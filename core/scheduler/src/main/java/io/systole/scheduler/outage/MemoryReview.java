@@ -77,6 +77,18 @@ public final class MemoryReview {
         return holds;
     }
 
+    /// Returns each of the [#holds] with a hold for another migration that can wait, up to `limit` pairs.
+    public List<List<Hold>> pairsOfHolds(int limit) {
+        return holds().stream()
+                .flatMap(hold ->
+                        analysis.migrating().stream()
+                                .filter(it -> it != hold.resource() && canWait(it))
+                                .map(it ->
+                                        List.of(hold, Hold.inPlace(it, situation, hold.reason()))))
+                .limit(limit)
+                .toList();
+    }
+
     private boolean canWait(Primitive vm) {
         NodeCondition source = situation.of(situation.currentNode(vm).orElseThrow());
         return !source.shuttingDown()

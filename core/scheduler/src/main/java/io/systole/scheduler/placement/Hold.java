@@ -67,7 +67,10 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
             case HoldReason.CleanUp(var leftovers) ->
                     MigrationState.Arrived.describe(leftovers, /* hasMigrated= */ true);
             case HoldReason.LacksMemory(var it) ->
-                    "no other node can take it: " + it.describe("on " + it.host());
+                    (it.vms().contains(resource.id())
+                                    ? "no other node can take it: "
+                                    : "another VM would have to move, too: ")
+                            + it.describe("on " + it.host());
             case HoldReason.NoFitHost(var defect) -> "no other node can take it: " + defect;
             case HoldReason.AwaitsJob(var job) ->
                     "it migrates when %s has ended (if that is stuck, run on %s: %s)"

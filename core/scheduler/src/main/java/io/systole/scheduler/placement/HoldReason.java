@@ -36,7 +36,7 @@ public sealed interface HoldReason {
     /// @param missing how much that node lacks, by utilization attribute
     record LacksRoom(Node node, SortedMap<String, Integer> missing) implements HoldReason {}
 
-    /// It does not fit into the measured memory of its best target.
+    /// It does not fit into the measured memory of its best target, or its migration would send another VM to such a host.
     record LacksMemory(MemoryShortfall shortfall) implements HoldReason {}
 
     /// The state of its latest migration, or of the migration of a resource that it must run with, determines its node.

@@ -120,9 +120,10 @@ final class HardwareJudge {
                     "%s migrates to %s, whose processor lacks its features".formatted(vm, target));
         arrives(vm, source, target);
         if (!hasReported(target, MemoryReport.ATTRIBUTE) || room.isInForce()) return;
-        // A host that can't wait must send the VM somewhere, even if it fits nowhere.
-        if (cannotWait(source)
+        // A VM that has to leave must go somewhere, even if it fits nowhere.
+        if ((cannotWait(source) || mustAvoidNeighbor(vm, source))
                 && cluster.hosts().stream()
+                        .filter(it -> !it.name().equals(source))
                         .noneMatch(it -> health.isOpen(it, vm) && hardware.fits(vm, it.name())))
             return;
         health.tally
@@ -199,6 +200,17 @@ final class HardwareJudge {
 
     private boolean cannotWait(NodeName host) {
         return health.unclean.contains(host) || health.leaving.contains(host);
+    }
+
+    /// The administrator has forbidden that it shares a host with a resource that runs there.
+    private boolean mustAvoidNeighbor(String vm, NodeName host) {
+        return planned.selfAndDescendants()
+                .filter(it -> it.is("rsc_colocation"))
+                .filter(it -> it.attribute("score", "").equals("-INFINITY"))
+                .map(it -> List.of(it.attribute("rsc", ""), it.attribute("with-rsc", "")))
+                .anyMatch(pair ->
+                        pair.contains(vm)
+                                && pair.stream().allMatch(it -> cluster.running().runs(it, host)));
     }
 
     private boolean hasFailedDisk(String vm) {
