@@ -160,6 +160,7 @@ final class DelayJudge {
     void called(AgentCall call) {
         if (!call.is(Task.START)) return;
         health.unwatched.remove(call.resource());
+        followDrainedHosts();
         var waited =
                 Objects.requireNonNullElse(
                         delays.remove(call.resource()), Map.<Optional<Exemption>, Duration>of());

@@ -78,6 +78,7 @@ final class JudgedCluster {
     private Optional<Invariants> lastCheck = Optional.empty();
     private Element planned = Element.of("cib");
     private Instant plannedAt = Instant.EPOCH;
+    private Optional<NodeName> coordinator = Optional.empty();
     private int transitionsAtRest;
     private int stepsInPlace;
     private Optional<Event> misreading = Optional.empty();
@@ -215,17 +216,23 @@ final class JudgedCluster {
         pass(time);
     }
 
+    /// A new DC may call an agent at the instant of its election.
+    private void noticeElection() {
+        if (!cluster.coordinator().equals(coordinator)) health.lastControllerLoss = cluster.now();
+        coordinator = cluster.coordinator();
+    }
+
     /// @param next not after the next event
     private void advance(Instant next) {
         delays.passes(Duration.between(cluster.now(), next));
         crashes.passesUntil(next);
         health.everFaulty.addAll(health.faulty);
-        var dc = cluster.coordinator();
+        coordinator = cluster.coordinator();
         long members = members();
         List<SimulatedHost.Call> calls =
                 cluster.hosts().stream().flatMap(it -> it.calls().stream()).toList();
         cluster.runTo(next);
-        if (!cluster.coordinator().equals(dc)) health.lastControllerLoss = next;
+        noticeElection();
         if (members() > members) delays.reset();
         if (health.isSupervised) calls.forEach(this::noticeAbort);
         hardware.report();
@@ -409,6 +416,7 @@ final class JudgedCluster {
 
     private Optional<Fault> called(AgentCall call, NodeName host) {
         String resource = call.resource();
+        noticeElection();
         operations.checkEffects(cluster.now());
         operations.check(call, host, lastCheck, power.isPlanOfShutdown());
         events.called(call, host);

@@ -46,7 +46,7 @@ final class PowerJudge {
     private int startLimit = Integer.MAX_VALUE;
     private final Map<String, Instant> boots = new HashMap<>();
 
-    /// The VMs whose host has probed them since their start.
+    /// The VMs that were probed on their host since their start, or cleaned up.
     private final Set<String> probed = new HashSet<>();
 
     PowerJudge(
@@ -74,6 +74,7 @@ final class PowerJudge {
                         .forEach(it -> witnesses.add(it.name()));
             }
             case CANCEL_SHUTDOWN -> witnesses.clear();
+            case CLEAN_UP -> probed.add(event.text(0));
             case LIMIT_STARTS -> startLimit = Integer.parseInt(event.text(0));
             // A VM with a check boots until that passes.
             case CHECK -> startLimit = Integer.MAX_VALUE;

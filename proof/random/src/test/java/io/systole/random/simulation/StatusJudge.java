@@ -1,5 +1,7 @@
 package io.systole.random.simulation;
 
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.OperationHistories;
 import io.systole.control.assessment.risk.ClusterStatus;
 import io.systole.control.assessment.risk.Protection;
 import io.systole.control.assessment.status.HostStatus;
@@ -19,6 +21,7 @@ import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +76,8 @@ final class StatusJudge {
                             really.isEmpty()
                                     || isFaulty
                                     || layout.blocksOnFailure()
+                                    || really.stream()
+                                            .anyMatch(it -> endsWithFailedPromotion(resource, it))
                                     || (health.alarms.containsKey(resource) && !hasQuorum());
                     case MIGRATING, STARTING, STOPPING -> false;
                     case UNKNOWN ->
@@ -92,6 +97,13 @@ final class StatusJudge {
                         broken.accept(
                                 "%s is shown as %s on %s, but runs on %s"
                                         .formatted(resource, state, hosts, really)));
+    }
+
+    private boolean endsWithFailedPromotion(String resource, NodeName host) {
+        return OperationHistories.of(cluster.document()).entries(host.value(), resource).stream()
+                .max(Comparator.comparingLong(HistoryEntry::callId))
+                .filter(it -> it.task().equals(Task.PROMOTE) && !it.succeeded())
+                .isPresent();
     }
 
     private boolean mayShowCopy(String vm, List<NodeName> hosts) {
