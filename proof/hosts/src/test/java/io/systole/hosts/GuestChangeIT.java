@@ -82,6 +82,21 @@ class GuestChangeIT {
 
     @Test
     @Order(3)
+    void theSnapshotOfAGuestThatWasStartedByHandLosesNoWrite() {
+        Host host = changed.host();
+        domains.systole("stop %s --yes".formatted(changed)).expectSuccess();
+        host.run("virsh create " + changed.definition());
+        changed.untilWrites();
+        domains.allowToFollow(changed, changed.snapshot());
+        changed.untilWrites();
+
+        changed.virsh("destroy " + changed);
+        domains.systole("start " + changed).expectSuccess();
+        assertEquals(List.of(), changed.losses());
+    }
+
+    @Test
+    @Order(4)
     void anAttachedDiskIsShownAndOneCommandKeepsIt() {
         changed.host().run("truncate --size 1M /vms/attached.img");
         changed.virsh("attach-disk %s /vms/attached.img vdb --live".formatted(changed));
@@ -96,7 +111,7 @@ class GuestChangeIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void aRestartRightAfterASnapshotLosesNoWrite() {
         changed.snapshot();
         changed.untilWrites();
@@ -105,7 +120,7 @@ class GuestChangeIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void afterAHostFailureEachGuestHasItsLastDiskOrStaysDown() {
         Host host = domains.host("xen2");
         WritingGuest foreign = domains.define("writer-foreign", host);
@@ -153,7 +168,7 @@ class GuestChangeIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void aDiskThatIsMissingOnEachHostIsNamed() {
         String image = changed.images().getFirst();
         domains.systole("stop %s --yes".formatted(changed)).expectSuccess();
