@@ -4,6 +4,7 @@ import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.machine.Host;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,6 +29,8 @@ final class OutageJudge {
         Host host = cluster.host(outage.host());
         if (host.powerCuts().stream().anyMatch(cut -> isClose(cut, outage.from())))
             return Optional.of("its host lost power");
+        if (host.powerCuts().stream().anyMatch(cut -> endsFinalPause(cut, outage)))
+            return Optional.of("its host lost power in the final pause of its migration");
         if (hadJustMigrated(outage)
                 && cluster.hosts().stream()
                         .flatMap(other -> other.powerCuts().stream())
@@ -42,6 +45,27 @@ final class OutageJudge {
                 .filter(other -> reason(other).isPresent())
                 .map(other -> "it needs " + other.guest() + ", which was down")
                 .findFirst();
+    }
+
+    /// A suspended guest writes nothing, so its last output is older than the cut by as much as that pause.
+    private boolean endsFinalPause(Instant cut, Outage outage) {
+        return cut.isAfter(outage.from())
+                && cut.isBefore(outage.from().plus(Round.LONGEST_PAUSE).plus(TOLERANCE))
+                && cluster.operations().stream()
+                        .filter(it -> it.is("migrate_to", outage.guest()))
+                        .filter(it -> it.host().equals(outage.host()) && it.at().isBefore(cut))
+                        .reduce((_, later) -> later)
+                        .filter(it -> !it.hasEnded())
+                        .filter(it -> it.at().isAfter(lastBefore(cut, outage.host())))
+                        .isPresent();
+    }
+
+    /// Returns the host's previous power cut, which has left its operations without an end, too.
+    private Instant lastBefore(Instant cut, String host) {
+        return cluster.host(host).powerCuts().stream()
+                .filter(cut::isAfter)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
     }
 
     /// Then it may have run on the new host already, without having written anything there.

@@ -18,6 +18,9 @@ import java.util.function.Consumer;
 /// At most one host is lost, so the cluster keeps its quorum. Each drain must be able to end: so a ban comes together with a standby
 /// only where three hosts stay up.
 final class Round {
+    /// How long a guest may be suspended at the end of its migration.
+    static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+
     private static final int SECONDS = 25;
 
     private static final String ABORT_ALL =
@@ -97,7 +100,7 @@ final class Round {
 
     /// A guest is suspended for a while at the end of its migration, so that an abort can come then, too.
     private void aborts() {
-        int seconds = random.nextInt(3);
+        long seconds = random.nextInt((int) LONGEST_PAUSE.toSeconds() + 1);
         change(
                 Duration.ZERO,
                 "the final pause of migrations takes %d s".formatted(seconds),
