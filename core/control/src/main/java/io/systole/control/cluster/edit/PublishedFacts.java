@@ -3,7 +3,9 @@ package io.systole.control.cluster.edit;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.HostFact;
 import io.systole.model.NodeName;
+import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -14,6 +16,22 @@ public final class PublishedFacts {
     /// Returns the attribute's value; empty if there is none.
     public static String of(Element document, NodeName host) {
         return CibValues.nodeState(document, host).map(HostFact::valueIn).orElse("");
+    }
+
+    /// Returns the host's reports of running guests, also those that have expired.
+    public static List<HostFact.Running> runningGuests(Element document, NodeName host) {
+        return HostFact.parse(of(document, host)).stream()
+                .filter(HostFact.Running.class::isInstance)
+                .map(HostFact.Running.class::cast)
+                .toList();
+    }
+
+    /// Returns the VMs whose guests the host has reported, and whose reports still count.
+    public static List<String> runningVms(Element document, NodeName host, Instant now) {
+        return runningGuests(document, host).stream()
+                .filter(it -> it.isValid(now))
+                .map(HostFact::resource)
+                .toList();
     }
 
     /// Returns the host's facts about VMs that would run there, but might not serve.

@@ -24,9 +24,8 @@ public final class RescanTriggers {
         triggers.add("DC " + CibValues.dc(document));
         for (NodeName node : CibValues.clusterNodes(document).keySet()) {
             triggers.add(node + " " + CibValues.isOnline(document, node));
-            for (HostFact fact : HostFact.parse(PublishedFacts.of(document, node)))
-                if (fact instanceof HostFact.Running)
-                    triggers.add(node + " runs " + fact.resource());
+            for (HostFact fact : PublishedFacts.runningGuests(document, node))
+                triggers.add(node + " runs " + fact.resource());
         }
         var histories = OperationHistories.of(document);
         for (String node : histories.nodes())

@@ -74,8 +74,7 @@ public final class StrayFinder {
     /// Adopts the reports from before a restart of the daemon, so that there is no gap. The next scan verifies them.
     public void takeOver(Element document) {
         var earlier = new LinkedHashMap<String, HostFact.Running>();
-        for (HostFact fact : HostFact.parse(PublishedFacts.of(document, host)))
-            if (fact instanceof HostFact.Running it) earlier.put(it.resource(), it);
+        PublishedFacts.runningGuests(document, host).forEach(it -> earlier.put(it.resource(), it));
         reports = earlier;
     }
 
@@ -143,10 +142,8 @@ public final class StrayFinder {
             this.activeInHistories = ActiveOnHost.on(cluster.document(), host);
             for (NodeName other : cluster.clusterNodes())
                 if (!other.equals(host) && CibValues.isOnline(cluster.document(), other))
-                    for (HostFact fact :
-                            HostFact.parse(PublishedFacts.of(cluster.document(), other)))
-                        if (fact instanceof HostFact.Running it && it.isValid(cluster.now()))
-                            reportedElsewhere.add(it.resource());
+                    reportedElsewhere.addAll(
+                            PublishedFacts.runningVms(cluster.document(), other, cluster.now()));
         }
 
         boolean isSuspect(String vm, GuestName name) {

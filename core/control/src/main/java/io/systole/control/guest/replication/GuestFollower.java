@@ -142,7 +142,10 @@ public final class GuestFollower {
         Element document = cluster.document();
         boolean isCibUnchanged = document == settledCib;
         if (!isCibUnchanged)
-            candidates = writer.isOnline(document) ? PossibleGuests.on(host, document) : List.of();
+            candidates =
+                    writer.isOnline(document)
+                            ? PossibleGuests.on(host, document, clock.instant())
+                            : List.of();
         hasAnswered = false;
         Inspection answer = candidates.isEmpty() ? Inspection.NONE : helper.inspect(candidates);
         hasAnswered = true;

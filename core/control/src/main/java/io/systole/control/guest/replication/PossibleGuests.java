@@ -1,7 +1,7 @@
 package io.systole.control.guest.replication;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.status.HostFact;
+import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.control.cluster.edit.ActiveOnHost;
@@ -11,19 +11,21 @@ import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.model.AgentName;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Finds the VMs whose guests may run on a host, without running the scheduler. The root helper skips those that don't.
 final class PossibleGuests {
+    private static final long NEVER = Long.MIN_VALUE;
+
     private PossibleGuests() {}
 
     /// The histories can lag behind for as long as a transition waits: a guest has arrived before its `migrate_from` begins, and
     /// keeps running between a clean-up and the next probe. So the targets of migrations count, and so does a VM that has
     /// no history here.
-    static List<String> on(NodeName host, Element document) {
+    static List<String> on(NodeName host, Element document, Instant now) {
         var histories = OperationHistories.of(document);
         var active = new ActiveOnHost(document, histories);
         Set<String> here = new HashSet<>(active.on(host));
@@ -32,7 +34,7 @@ final class PossibleGuests {
                     && it.goesTo(host.value())
                     && active.on(new NodeName(it.source())).contains(it.resource()))
                 here.add(it.resource());
-        here.addAll(strays(host, document, histories, active));
+        here.addAll(strays(host, document, histories, active, now));
         return ResourceSettings.all(document)
                 .filter(it -> it.is("primitive") && mayBeVm(it))
                 .map(Element::id)
@@ -43,29 +45,36 @@ final class PossibleGuests {
     /// Returns the VMs that may have a stray guest here, and have no guest elsewhere. A second guest is left out, because it would
     /// put its images and state in place of the first one's.
     ///
-    /// A report takes some seconds, so a VM that was stopped here counts without one: its guest may have outlived the stop.
+    /// A report takes some seconds, so a VM whose last stop was here counts without one: its guest may have outlived the stop.
     private static Set<String> strays(
-            NodeName host, Element document, OperationHistories histories, ActiveOnHost active) {
-        var strays = new HashSet<String>();
-        reportedBy(host, document).forEach(strays::add);
-        histories
-                .on(host.value())
-                .forEach((vm, history) -> {
-                    if (history.stream().anyMatch(it -> it.task().equals(Task.STOP)))
-                        strays.add(vm);
-                });
-        for (NodeName other : CibValues.hosts(document).keySet()) {
-            if (host.isSame(other.value())) continue;
+            NodeName host,
+            Element document,
+            OperationHistories histories,
+            ActiveOnHost active,
+            Instant now) {
+        var others =
+                CibValues.hosts(document).keySet().stream()
+                        .filter(it -> !host.isSame(it.value()))
+                        .toList();
+        var strays = new HashSet<>(PublishedFacts.runningVms(document, host, now));
+        for (String vm : histories.on(host.value()).keySet()) {
+            long stop = lastStop(histories, host, vm);
+            if (stop != NEVER && others.stream().allMatch(it -> lastStop(histories, it, vm) < stop))
+                strays.add(vm);
+        }
+        for (NodeName other : others) {
             strays.removeAll(active.on(other));
-            reportedBy(other, document).forEach(strays::remove);
+            strays.removeAll(PublishedFacts.runningVms(document, other, now));
         }
         return strays;
     }
 
-    private static Stream<String> reportedBy(NodeName host, Element document) {
-        return HostFact.parse(PublishedFacts.of(document, host)).stream()
-                .filter(HostFact.Running.class::isInstance)
-                .map(HostFact::resource);
+    private static long lastStop(OperationHistories histories, NodeName host, String vm) {
+        return histories.entries(host.value(), vm).stream()
+                .filter(it -> it.is(Task.STOP))
+                .mapToLong(HistoryEntry::lastChange)
+                .max()
+                .orElse(NEVER);
     }
 
     /// A resource without a type has that of its template.
