@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// No voluntary migration overfills a host, no guest migrates to a processor that lacks its features, and no VM stays down for a
 /// measured limit.
@@ -134,7 +135,7 @@ final class HardwareJudge {
                 .unless(
                         Exemption.PARTNER,
                         () ->
-                                (isEmergency && isBound(vm))
+                                (isEmergency && isBound(vm) && !hasRoomApart(vm, source))
                                         || awaitsStartOfPartner(vm, target)
                                         || mayRepairColocation(vm)
                                         || followsPartner(vm, target)
@@ -204,13 +205,44 @@ final class HardwareJudge {
 
     /// The administrator has forbidden that it shares a host with a resource that runs there.
     private boolean mustAvoidNeighbor(String vm, NodeName host) {
-        return planned.selfAndDescendants()
-                .filter(it -> it.is("rsc_colocation"))
-                .filter(it -> it.attribute("score", "").equals("-INFINITY"))
-                .map(it -> List.of(it.attribute("rsc", ""), it.attribute("with-rsc", "")))
+        return exclusions()
                 .anyMatch(pair ->
                         pair.contains(vm)
                                 && pair.stream().allMatch(it -> cluster.running().runs(it, host)));
+    }
+
+    /// Returns the pairs of resources that must not share a host.
+    private Stream<List<String>> exclusions() {
+        return planned.selfAndDescendants()
+                .filter(it -> it.is("rsc_colocation"))
+                .filter(it -> it.attribute("score", "").equals("-INFINITY"))
+                .map(it -> List.of(it.attribute("rsc", ""), it.attribute("with-rsc", "")));
+    }
+
+    /// The VM has only to avoid its partners, and could do so on a host with enough memory that nothing else is about to take.
+    private boolean hasRoomApart(String vm, NodeName source) {
+        List<String> partners =
+                layout.singles().stream()
+                        .filter(it -> !it.equals(vm) && layout.arePartners(it, vm))
+                        .toList();
+        if (!partners.stream()
+                        .allMatch(it ->
+                                exclusions().anyMatch(pair -> pair.containsAll(List.of(vm, it))))
+                || layout.disks().stream().anyMatch(it -> it.machine().equals(vm))) return false;
+        return cluster.hosts().stream()
+                .filter(it -> !it.name().equals(source) && health.welcomes(it, vm))
+                .map(SimulatedHost::name)
+                .filter(it ->
+                        hasReported(it, MemoryReport.ATTRIBUTE) && hardware.isCompatible(vm, it))
+                .filter(host ->
+                        partners.stream().noneMatch(it -> cluster.running().isThere(it, host)))
+                .filter(host ->
+                        latest.stream()
+                                .flatMap(it -> it.explanation().summary().changes().stream())
+                                .noneMatch(it ->
+                                        layout.singles().contains(it.resource())
+                                                && it.to().equals(Optional.of(host))))
+                .anyMatch(it -> hardware.fits(vm, it));
     }
 
     private boolean hasFailedDisk(String vm) {
