@@ -1,5 +1,6 @@
 package io.systole.scheduler.need;
 
+import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -14,12 +15,13 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /// Finds the resources that must not *boot* (start after having been down) in this transition. If web is ordered
-/// after db and still runs while db is down, web is stopped before db boots. The boot is postponed in two cases:
+/// after db and still runs while db is down, web is stopped before db boots. The boot is postponed in three cases:
 ///
 /// - web can't be stopped yet, because it migrates, or probes must still show where it runs. Such states end by themselves. If
 ///   only an operator can end web's state, db does not wait.
 /// - db is still being probed. After a clean-up db only seems to be down, which is no reason to stop web. Likewise if db
 ///   is one of a set, and another member may have survived its migration.
+/// - A resource that is down depends on web, while db is being probed. It would be stopped with web in the middle of its boot.
 public final class PostponedBoots {
     private PostponedBoots() {}
 
@@ -34,6 +36,7 @@ public final class PostponedBoots {
             BiPredicate<Primitive, Node> isStopped) {
         var postponed = new HashSet<Primitive>();
         var notStoppable = new ArrayDeque<Primitive>();
+        var restarting = new HashSet<Primitive>();
         var downs = new HashMap<BootDependency, List<Primitive>>();
         for (Primitive dependant : situation.primitives()) {
             if (!situation.of(dependant).isActive()) continue;
@@ -43,18 +46,40 @@ public final class PostponedBoots {
             if (situation.of(dependant).failed()) continue;
             for (BootDependency dependency : needs.bootDependenciesOf(dependant)) {
                 List<Primitive> down = downs.computeIfAbsent(dependency, it -> it.down(situation));
-                if (!down.isEmpty()
-                        && (down.stream()
-                                        .filter(it -> !situation.of(it).isActive())
-                                        .anyMatch(isProbed)
-                                || dependency.isInDoubt(situation))
-                        && !isStopped.test(
+                if (down.isEmpty()
+                        || isStopped.test(
                                 dependant, situation.currentNode(dependant).orElseThrow()))
-                    postponed.addAll(down);
+                    continue;
+                boolean isSought =
+                        down.stream().filter(it -> !situation.of(it).isActive()).anyMatch(isProbed);
+                if (isSought || dependency.isInDoubt(situation)) postponed.addAll(down);
+                if (isSought && mayRestart(situation, dependant)) restarting.add(dependant);
             }
         }
         postponeDependencies(situation, needs, notStoppable, postponed);
+        postponeDependants(situation, needs, restarting, postponed);
         return postponed;
+    }
+
+    /// Handles the third case: adds to `postponed` what is down and depends on a resource in `restarting`, also through running ones.
+    private static void postponeDependants(
+            Situation situation, Needs needs, Set<Primitive> restarting, Set<Primitive> postponed) {
+        for (int known = 0; known < restarting.size(); ) {
+            known = restarting.size();
+            for (Primitive dependant : situation.primitives()) {
+                if (restarting.contains(dependant)
+                        || !mayRestart(situation, dependant)
+                        || needs.bootDependenciesOf(dependant).stream()
+                                .flatMap(it -> it.booting(situation).stream())
+                                .noneMatch(restarting::contains)) continue;
+                if (situation.isServing(dependant)) restarting.add(dependant);
+                else postponed.add(dependant);
+            }
+        }
+    }
+
+    private static boolean mayRestart(Situation situation, Primitive dependant) {
+        return situation.of(dependant).managed() && !(dependant.top() instanceof Clone);
     }
 
     /// Handles the first case: adds the dependencies of the resources in `notStoppable` to `postponed`.
