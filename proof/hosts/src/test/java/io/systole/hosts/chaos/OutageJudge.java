@@ -39,12 +39,24 @@ final class OutageJudge {
         if (cluster.hadNoQuorum(host.name(), outage.from().minus(STOPPING), outage.from()))
             return Optional.of("its host was without quorum");
         return outages.stream()
-                .filter(other -> needs(outage.guest(), other.guest()))
+                .filter(other ->
+                        needs(outage.guest(), other.guest()) || outlastsIndirect(outage, other))
                 .filter(other -> other.from().isBefore(outage.from().plus(TOLERANCE)))
                 .filter(other -> other.until().isAfter(outage.from()))
                 .filter(other -> reason(other).isPresent())
                 .map(other -> "it needs " + other.guest() + ", which was down")
                 .findFirst();
+    }
+
+    /// The last guest of a chain stops first, and the next may stop much later. It must not boot in between, to be stopped again.
+    private static boolean outlastsIndirect(Outage outage, Outage other) {
+        return outage.until().isAfter(other.until())
+                && needsIndirectly(outage.guest(), other.guest());
+    }
+
+    private static boolean needsIndirectly(String guest, String other) {
+        return ChaosCluster.NEEDS.getOrDefault(guest, List.of()).stream()
+                .anyMatch(it -> needs(it, other) || needsIndirectly(it, other));
     }
 
     /// A suspended guest writes nothing, so its last output is older than the cut by as much as that pause.
