@@ -119,15 +119,28 @@ class VersionsTest {
                 "since a snapshot or a pivot db writes to /srv/vms/app");
     }
 
-    @Test
-    void aFileFromBeforeAPivotIsRefusedForAStoppedVmToo() throws IOException {
+    private void stopAfterAPivot() {
         vms.expect("stop db --yes", 0);
         vms.configure(it ->
                 it.replace(
                         "<nvpair id=\"db-live\"",
                         "<nvpair id='o' name='disks-followed' value='vda is /srv/vms/db instead of /srv/vms/app'/><nvpair id=\"db-live\""));
+    }
+
+    @Test
+    void aFileFromBeforeAPivotIsRefusedForAStoppedVmToo() throws IOException {
+        stopAfterAPivot();
         vms.expectRefusal(editTo(SECOND), 12, "db writes to /srv/vms/db");
         vms.expect(editTo(SECOND) + " --force", 0);
+    }
+
+    @Test
+    void theFormerImageMayBeNamedOnceNoHostHasTheNewerOne() throws IOException {
+        stopAfterAPivot();
+        vms.hosts.files.keySet().removeAll(List.of("kvm1:/srv/vms/db", "kvm2:/srv/vms/db"));
+        vms.expectRefusal(editTo(SECOND), 12, "db writes to /srv/vms/db");
+        vms.hosts.files.remove("kvm3:/srv/vms/db");
+        vms.expect(editTo(SECOND), 0, "db uses /srv/vms/app instead of /srv/vms/db");
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.systole.control.guest.definition.HostUse;
 import io.systole.control.guest.definition.StateCopy;
 import io.systole.control.guest.definition.StateFormat;
 import io.systole.control.guest.migration.Hypervisor.Guest;
+import io.systole.control.guest.vm.StorageResources;
 import io.systole.control.request.change.EditVm;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -121,7 +122,8 @@ final class DefinitionEdit {
                                         && FollowedDisks.isLatest(
                                                 hosts.cluster.document(),
                                                 vm.id(),
-                                                it.asOutdatedDisk()));
+                                                it.asOutdatedDisk()))
+                        .filter(it -> guest.isPresent() || !isUsedImageDeleted(it));
         Stream.concat(backingFiles, formerImages)
                 .findFirst()
                 .ifPresent(it -> {
@@ -129,6 +131,19 @@ final class DefinitionEdit {
                             "The new definition names %s, but since a snapshot or a pivot %s writes to %s, and its next start would lose that data. Begin with the current definition (systole edit %2$s), or add --force."
                                     .formatted(it.defined(), vm.id(), it.used()));
                 });
+    }
+
+    /// Whether the newer image is gone, as after a block commit that was lost with its host. The older image must be there, and in the
+    /// same directory: a file on storage that is not mounted, or an inactive volume, only seems to be gone.
+    private boolean isUsedImageDeleted(DeviceChange change) {
+        String directory = StorageResources.directory(change.used());
+        if (!directory.startsWith("/")
+                || change.used().startsWith("/dev/")
+                || !directory.equals(StorageResources.directory(change.defined()))) return false;
+        var storage = new StorageLocator(hosts, Stream.of(change.defined(), change.used()));
+        var views = hosts.online().stream().map(storage::on).toList();
+        return views.stream().anyMatch(it -> it.locate(change.defined()).exists())
+                && views.stream().noneMatch(it -> it.locate(change.used()).exists());
     }
 
     /// Whether the CIB notes that the guest has returned to the image which the new definition names, as after a block commit.
