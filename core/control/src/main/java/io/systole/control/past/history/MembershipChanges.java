@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Derives [HostEvent]s from a series of CIBs. One CIB is not enough, because a fenced host looks like one that has left cleanly.
@@ -35,6 +37,9 @@ final class MembershipChanges {
     /// The latest CIB in which each host was online.
     private final Map<NodeName, Element> lastOnline = new HashMap<>();
 
+    /// The hosts that have asked to shut down since they joined. The request may be erased before the host is recorded as down.
+    private final Set<NodeName> askedToShutDown = new HashSet<>();
+
     /// When each host last had an operation or an event. Its loss is not dated earlier than that.
     private final Map<NodeName, Instant> lastHeard = new HashMap<>();
 
@@ -50,6 +55,7 @@ final class MembershipChanges {
     void retain(PresentNames present) {
         states.keySet().retainAll(present.hosts());
         lastOnline.keySet().retainAll(present.hosts());
+        askedToShutDown.retainAll(present.hosts());
         lastHeard.keySet().retainAll(present.hosts());
     }
 
@@ -69,7 +75,7 @@ final class MembershipChanges {
             if (is == State.OFF && was != null && was != State.OFF)
                 is = stateOfDownHost(document, entry, host, was);
             states.put(host, is);
-            if (is == State.ONLINE) lastOnline.put(host, document);
+            if (is == State.ONLINE) noteOnline(host, document, was);
             if (is == was || was == null) continue;
             Kind kind =
                     switch (is) {
@@ -95,11 +101,22 @@ final class MembershipChanges {
         return events;
     }
 
+    private void noteOnline(NodeName host, Element document, @Nullable State was) {
+        lastOnline.put(host, document);
+        if (CibValues.isShuttingDown(document, host)) askedToShutDown.add(host);
+        else if (was != State.ONLINE) askedToShutDown.remove(host);
+    }
+
     /// Returns how a host has gone off. One that leaves in order keeps its history. Without that, the CIB is from a host that was
-    /// cut off just after its CIB manager had restarted, or a fencing was missed.
+    /// cut off just after its CIB manager had restarted, or a fencing was missed. A new DC records each host that it has never
+    /// met as down, so its word counts only for a host that has asked to shut down.
     private Kind departure(Element entry, NodeName host, State was) {
         if (was == State.LOST || isWrittenAfterFencing(entry)) return Kind.FENCED;
-        return wasShuttingDown(host) || entry.child("lrm").isPresent() ? Kind.LEFT : Kind.LOST;
+        if (wasShuttingDown(host)) return Kind.LEFT;
+        boolean isAssumed =
+                entry.attribute("crm-debug-origin", "").equals("do_state_transition")
+                        && !askedToShutDown.contains(host);
+        return entry.child("lrm").isPresent() && !isAssumed ? Kind.LEFT : Kind.LOST;
     }
 
     /// Dates the loss of a host back to when the host fell silent. The other hosts can't change the CIB until Corosync gives the

@@ -33,6 +33,7 @@ class WhatHappenedTest {
     private static final String LOST =
             "in_ccm='false' crmd='offline' join='down' expected='member'";
     private static final String OFF = "in_ccm='false' crmd='offline' join='down' expected='down'";
+    private static final String OFF_BY_NEW_DC = OFF + " crm-debug-origin='do_state_transition'";
     private static final String AGENT = "class='ocf' provider='heartbeat' type='Xen'";
     private static final NodeName XEN1 = new NodeName("xen1");
     private static final NodeName XEN2 = new NodeName("xen2");
@@ -42,6 +43,7 @@ class WhatHappenedTest {
     private String xen1 = ONLINE;
     private boolean hasQuorum = true;
     private boolean hasHistories = true;
+    private String attributes = "";
     private int second;
 
     @BeforeEach
@@ -87,8 +89,8 @@ class WhatHappenedTest {
                         .filter(it -> it.getKey().startsWith("" + id))
                         .map(Map.Entry::getValue)
                         .collect(Collectors.joining());
-        return "<node_state id='%1$d' uname='xen%1$d' %2$s><lrm><lrm_resources><lrm_resource id='vm' %4$s>%3$s</lrm_resource></lrm_resources></lrm></node_state>"
-                .formatted(id, state, own, AGENT);
+        return "<node_state id='%1$d' uname='xen%1$d' %2$s>%5$s<lrm><lrm_resources><lrm_resource id='vm' %4$s>%3$s</lrm_resource></lrm_resources></lrm></node_state>"
+                .formatted(id, state, own, AGENT, id == 1 ? attributes : "");
     }
 
     private void report() {
@@ -242,6 +244,26 @@ class WhatHappenedTest {
         becomes(OFF);
         becomes(OFF);
         assertEquals(List.of(Kind.LOST), hosts().stream().map(HostEvent::what).toList());
+    }
+
+    /// A controller that restarts while the other host is cut off has never met it, and records it as down.
+    @Test
+    void anEmptyHostThatANewDcHasNeverMetHasNotLeft() {
+        result(1, "stop", 0);
+        becomes(OFF_BY_NEW_DC);
+        assertEquals(List.of(Kind.LOST), hosts().stream().map(HostEvent::what).toList());
+    }
+
+    /// Its attributes are erased before its successor records it as down.
+    @Test
+    void aDcThatShutsDownHasLeft() {
+        attributes =
+                "<transient_attributes id='1'><instance_attributes id='s'><nvpair id='d' name='shutdown' value='1767614500'/></instance_attributes></transient_attributes>";
+        result(1, "stop", 0);
+        attributes = "";
+        becomes(ONLINE);
+        becomes(OFF_BY_NEW_DC);
+        assertEquals(List.of(Kind.LEFT), hosts().stream().map(HostEvent::what).toList());
     }
 
     @Test
