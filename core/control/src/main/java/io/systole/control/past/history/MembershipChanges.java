@@ -74,6 +74,8 @@ final class MembershipChanges {
             State is = isRecordedAsDown(entry) ? State.OFF : state(document, host, was);
             if (is == State.OFF && was != null && was != State.OFF)
                 is = stateOfDownHost(document, entry, host, was);
+            if (is == State.OFF && was == State.LOST && !showsFencing(document, entry, host))
+                is = State.LOST;
             states.put(host, is);
             if (is == State.ONLINE) noteOnline(host, document, was);
             if (is == was || was == null) continue;
@@ -171,6 +173,14 @@ final class MembershipChanges {
     private static boolean isRecordedAsDown(Element state) {
         return state.attribute("join", "").equals("down")
                 && state.attribute("expected", "").equals("down");
+    }
+
+    /// Returns whether a lost host that is recorded as down has been fenced. A new DC may record it so without a fencing, but
+    /// only a fencing erases the history of a host that stays away.
+    private static boolean showsFencing(Element document, Element state, NodeName host) {
+        return isWrittenAfterFencing(state)
+                || (!CibValues.isMember(document, host)
+                        && state.selfAndDescendants().noneMatch(it -> it.is("lrm_rsc_op")));
     }
 
     /// Returns whether Pacemaker has written the state because of a fencing. `crm-debug-origin` names the function that

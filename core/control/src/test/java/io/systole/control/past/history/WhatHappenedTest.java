@@ -274,6 +274,20 @@ class WhatHappenedTest {
         assertEquals(List.of(Kind.LOST), hosts().stream().map(HostEvent::what).toList());
     }
 
+    /// If the DC fails before it has fenced the host, its successor records the host as down, also while that returns.
+    @ParameterizedTest
+    @CsvSource({"false, true", "true, true", "true, false"})
+    void anEmptyHostThatIsLostAndRecordedAsDownHasNotBeenFenced(
+            boolean isMember, boolean keepsHistory) {
+        result(1, "stop", 0);
+        becomes(LOST);
+        if (!keepsHistory) operations.clear();
+        becomes("in_ccm='%b' crmd='offline' join='down' expected='down'".formatted(isMember));
+        becomes(ONLINE);
+        assertEquals(
+                List.of(Kind.LOST, Kind.JOINED), hosts().stream().map(HostEvent::what).toList());
+    }
+
     @Test
     void aHostCanBeConfirmedToBeOffWithoutQuorum() {
         hasQuorum = false;
