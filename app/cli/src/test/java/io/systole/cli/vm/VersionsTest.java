@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Which copy of a definition counts.
 class VersionsTest {
@@ -120,11 +122,16 @@ class VersionsTest {
     }
 
     private void stopAfterAPivot() {
+        stopAfterAPivot("/srv/vms/app", "/srv/vms/db");
+    }
+
+    private void stopAfterAPivot(String former, String newer) {
         vms.expect("stop db --yes", 0);
         vms.configure(it ->
                 it.replace(
                         "<nvpair id=\"db-live\"",
-                        "<nvpair id='o' name='disks-followed' value='vda is /srv/vms/db instead of /srv/vms/app'/><nvpair id=\"db-live\""));
+                        "<nvpair id='o' name='disks-followed' value='vda is %s instead of %s'/><nvpair id=\"db-live\""
+                                .formatted(newer, former)));
     }
 
     @Test
@@ -141,6 +148,23 @@ class VersionsTest {
         vms.expectRefusal(editTo(SECOND), 12, "db writes to /srv/vms/db");
         vms.hosts.files.remove("kvm3:/srv/vms/db");
         vms.expect(editTo(SECOND), 0, "db uses /srv/vms/app instead of /srv/vms/db");
+    }
+
+    /// The newer image may be on storage that is not mounted, or a volume that is not active.
+    @ParameterizedTest
+    @CsvSource({
+        "/srv/vms/app, /mnt/vms/db, true",
+        "/dev/vg/old, /dev/vg/new, true",
+        "/mnt/vms/old, /mnt/vms/new, false"
+    })
+    void anImageThatOnlySeemsToBeDeletedStillCounts(
+            String former, String newer, boolean isFormerThere) throws IOException {
+        for (String host : HOSTS) {
+            vms.hosts.files.put(host + ":" + DB, xml("db", newer));
+            if (isFormerThere) vms.hosts.files.put(host + ":" + former, "");
+        }
+        stopAfterAPivot(former, newer);
+        vms.expectRefusal(editTo(xml("db", former)), 12, "db writes to " + newer);
     }
 
     @Test
