@@ -175,8 +175,9 @@ final class MembershipChanges {
                 && state.attribute("expected", "").equals("down");
     }
 
-    /// Returns whether a lost host that is recorded as down has been fenced. A new DC may record it so without a fencing, but
-    /// only a fencing erases the history of a host that stays away.
+    /// Returns whether a lost host that is recorded as down has been fenced. A new DC may record it so without a fencing. If
+    /// the CIB of the fencing itself was missed, the erased history of an absent host counts, although a CIB manager that has
+    /// just restarted lacks that history, too.
     private static boolean showsFencing(Element document, Element state, NodeName host) {
         return isWrittenAfterFencing(state)
                 || (!CibValues.isMember(document, host)
