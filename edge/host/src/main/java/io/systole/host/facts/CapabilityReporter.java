@@ -67,8 +67,8 @@ public final class CapabilityReporter {
         this.host = host;
         this.helper = helper;
         this.notes = new NoteWriter(host, cluster);
-        this.memory = new FactAttribute(tools, MemoryReport.ATTRIBUTE);
-        this.platform = new FactAttribute(tools, HostPlatform.ATTRIBUTE);
+        this.memory = new FactAttribute(host, tools, MemoryReport.ATTRIBUTE);
+        this.platform = new FactAttribute(host, tools, HostPlatform.ATTRIBUTE);
         this.status = status;
     }
 
@@ -139,11 +139,11 @@ public final class CapabilityReporter {
         Element document = now.document();
         String published =
                 CibValues.transientAttribute(document, host, MemoryReport.ATTRIBUTE).orElse("");
-        memory.update(found.memory().format(), published, now.now());
+        memory.update(found.memory().format(), published, now);
         platform.update(
                 found.platform().format() + ReleaseMark.SUFFIX,
                 CibValues.transientAttribute(document, host, HostPlatform.ATTRIBUTE).orElse(""),
-                now.now());
+                now);
         if (comparedAt.isEmpty()
                 && !HostPlatform.all(document).values().stream()
                         .allMatch(found.platform()::includes))

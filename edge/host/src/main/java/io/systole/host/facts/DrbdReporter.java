@@ -30,7 +30,7 @@ public final class DrbdReporter {
     public DrbdReporter(NodeName host, PacemakerTools tools, RootHelper helper, TaskStatus status) {
         this.host = host;
         this.helper = helper;
-        this.attribute = new FactAttribute(tools, DrbdReport.ATTRIBUTE);
+        this.attribute = new FactAttribute(host, tools, DrbdReport.ATTRIBUTE);
         this.status = status;
     }
 
@@ -66,7 +66,7 @@ public final class DrbdReporter {
                                         .toList());
                 throw failure;
             } finally {
-                attribute.update(value, published, now.now());
+                attribute.update(value, published, now);
             }
             status.succeeded();
         } catch (IOException | ToolException failure) {

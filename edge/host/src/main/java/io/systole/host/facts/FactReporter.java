@@ -98,7 +98,7 @@ public final class FactReporter {
             Consumer<String> log) {
         this.host = host;
         this.helper = helper;
-        this.attribute = new FactAttribute(tools, HostFact.ATTRIBUTE);
+        this.attribute = new FactAttribute(host, tools, HostFact.ATTRIBUTE);
         this.cluster = cluster;
         this.status = status;
         this.log = new FactLog(host, log);
@@ -291,7 +291,7 @@ public final class FactReporter {
                     && now.policy() == Policy.CONTINUITY)
                 new MigrationProblem(vm, host, kind, subject).asFact().ifPresent(facts::add);
         try {
-            attribute.update(facts, PublishedFacts.of(now.document(), host), now.now());
+            attribute.update(facts, PublishedFacts.of(now.document(), host), now);
             log.update(facts);
             if (listFailure.isEmpty()) status.succeeded();
         } catch (ToolException failure) {

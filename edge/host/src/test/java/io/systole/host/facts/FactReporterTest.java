@@ -57,6 +57,7 @@ class FactReporterTest implements TaskStatus {
     private String running = atRest(DOCUMENT);
     private final List<String> writes = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
+    private String inAttrd = "";
     private String inCib = "";
     private Element document = parse(running.replace("FACTS", ""));
     private String domains = "ok";
@@ -131,8 +132,25 @@ class FactReporterTest implements TaskStatus {
     void aReportThatIsErasedFromTheCibIsWrittenAgain() {
         reportStray();
         setInCib("");
-        pass(6);
-        assertTrue(writes.contains("--refresh"), writes::toString);
+        pass(12);
+        assertTrue(inCib.startsWith("web running"), writes::toString);
+    }
+
+    /// A refresh would bring back `shutdown`, and the DC would shut the host down again when it returns.
+    @Test
+    void aHostThatShutsDownDoesNotRestoreItsErasedAttributes() {
+        check(MISSING);
+        check(MISSING);
+        pass(60);
+        setInCib("");
+        check(MISSING);
+        assertFalse(writes.contains("--refresh"), "the CIB still shows the host as online");
+
+        running = running.replace("crmd=\"online\"", "crmd=\"offline\"");
+        setInCib("");
+        pass(60);
+        check(MISSING);
+        assertFalse(writes.contains("--refresh"), "the CIB shows that its controller has ended");
     }
 
     // ---- The same host, with `web` running on it.
@@ -279,8 +297,10 @@ class FactReporterTest implements TaskStatus {
 
     private Programs.Result run(List<String> command) {
         writes.add(command.getLast());
-        if (command.contains("--update")) setInCib(command.getLast());
-        if (command.contains("--delete")) setInCib("");
+        String before = inAttrd;
+        if (command.contains("--update")) inAttrd = command.getLast();
+        if (command.contains("--delete")) inAttrd = "";
+        if (command.contains("--refresh") || !inAttrd.equals(before)) setInCib(inAttrd);
         return new Programs.Result(0, "", "");
     }
 
