@@ -1,5 +1,6 @@
 package io.systole.hosts.chaos;
 
+import static io.systole.hosts.cluster.Await.atMost;
 import static io.systole.hosts.cluster.Await.pause;
 import static io.systole.hosts.cluster.Await.until;
 
@@ -113,6 +114,7 @@ public final class Chaos {
 
     /// After all repairs, the host in standby must be drained.
     private static void settle(Cluster cluster, Daemons daemons) {
+        bootForgottenHosts(cluster);
         retry("all is repaired", cluster::repair);
         untilAllAreBack(cluster, daemons);
         // A host that was cut off may be fenced only now. When it joins, its CIB can replace
@@ -121,6 +123,17 @@ public final class Chaos {
         untilAllAreBack(cluster, daemons);
         for (Host host : cluster.hosts()) if (cluster.isOnStandby(host)) cluster.untilEmpty(host);
         cluster.untilIdle();
+    }
+
+    /// If the only other host's CIB manager is killed just when a host loses its power, that host is not fenced, and so not booted.
+    private static void bootForgottenHosts(Cluster cluster) {
+        for (Host host : cluster.hosts()) {
+            if (cluster.hosts().size() > 2
+                    || atMost(Duration.ofMinutes(1), host::isOn)
+                    || !cluster.hasForgotten(host)) continue;
+            System.out.printf("  Pacemaker has forgotten %s, which is switched on by hand%n", host);
+            host.boot();
+        }
     }
 
     private static void untilAllAreBack(Cluster cluster, Daemons daemons) {

@@ -209,6 +209,11 @@ public final class Cluster implements AutoCloseable {
         hosts.reconnect();
     }
 
+    /// Whether Pacemaker has forgotten that the host was a member. No scheduler can tell it from one that was switched off.
+    public boolean hasForgotten(Host host) {
+        return document().isAssumedDown(host.name());
+    }
+
     /// The host that coordinates the cluster (DC).
     public Host coordinator() {
         // Keeps the name it has found, because the coordinator may be lost again before a second

@@ -52,6 +52,17 @@ record Document(Element cib) {
                 .toList();
     }
 
+    /// Whether a new coordinator has recorded the node as down, which spares it the fencing.
+    boolean isAssumedDown(String node) {
+        return elements("node_state").stream()
+                .filter(state -> state.getAttribute("uname").equals(node))
+                .anyMatch(state ->
+                        state.getAttribute("expected").equals("down")
+                                && state.getAttribute("crm-debug-origin")
+                                        .equals("do_state_transition")
+                                && elements(state, "lrm").isEmpty());
+    }
+
     boolean isOnStandby(String node) {
         return elements("node").stream()
                 .filter(element -> element.getAttribute("uname").equals(node))
