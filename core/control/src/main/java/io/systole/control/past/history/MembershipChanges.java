@@ -149,9 +149,16 @@ final class MembershipChanges {
     /// out of reach.
     private State stateOfDownHost(Element document, Element entry, NodeName host, State was) {
         if (isWrittenAfterFencing(entry) || wasShuttingDown(host)) return State.OFF;
-        if (was == State.ONLINE && CibValues.isOnline(document, host)) return State.ONLINE;
+        if (was == State.ONLINE && isStaying(document, host)) return State.ONLINE;
         boolean isEmpty = ActiveOnHost.on(document, host).isEmpty();
         return isEmpty && !CibValues.mayRunUnreached(document, host) ? State.OFF : State.LOST;
+    }
+
+    /// Returns whether the host is online, or a member that has not asked to shut down. A DC that was cut off for a moment
+    /// records such a member as down.
+    private boolean isStaying(Element document, NodeName host) {
+        return CibValues.isOnline(document, host)
+                || (CibValues.isMember(document, host) && !askedToShutDown.contains(host));
     }
 
     private boolean wasShuttingDown(NodeName host) {

@@ -288,6 +288,16 @@ class WhatHappenedTest {
                 List.of(Kind.LOST, Kind.JOINED), hosts().stream().map(HostEvent::what).toList());
     }
 
+    /// A host that was cut off for a moment is its own DC. Its writes about the others may arrive after its return.
+    @ParameterizedTest
+    @CsvSource({"member", "down"})
+    void anEmptyMemberThatHasNotAskedToShutDownHasNotLeft(String join) {
+        result(1, "stop", 0);
+        becomes("in_ccm='true' crmd='offline' join='%s' expected='down'".formatted(join));
+        becomes(ONLINE);
+        assertEquals(List.of(), hosts());
+    }
+
     @Test
     void aHostCanBeConfirmedToBeOffWithoutQuorum() {
         hasQuorum = false;
