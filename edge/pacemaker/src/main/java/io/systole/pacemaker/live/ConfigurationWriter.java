@@ -156,13 +156,16 @@ record ConfigurationWriter(PacemakerTools tools, LatestCib latest, Duration time
             await(local.next());
             return false;
         }
+        // No patch from a diverged copy is safe on the DC. A new epoch alone makes this host accept
+        // the DC's copy.
+        boolean isDiverged = hasDiverged(now, onDc);
         try {
             tools.change(
                     configurationOnly(root, now),
-                    onDc.next().applyTo(configurationOnly(root, target)),
+                    onDc.next().applyTo(configurationOnly(root, isDiverged ? now : target)),
                     user);
             await(onDc.next());
-            return true;
+            return !isDiverged;
         } catch (ToolException problem) {
             if (problem.reason() == Reason.OUTDATED)
                 latest.await(it -> !CibVersion.of(it).equals(local), timeout);
@@ -174,6 +177,14 @@ record ConfigurationWriter(PacemakerTools tools, LatestCib latest, Duration time
                 throw problem;
             return false;
         }
+    }
+
+    /// Returns whether this host has another configuration than the DC under the same epoch, as it can after both sides of a
+    /// partition have written. Pacemaker replaces such a copy, unless its update count is higher than the DC's.
+    private boolean hasDiverged(Element local, CibVersion onDc) throws ToolException {
+        return CibVersion.of(local).compareTo(onDc) > 0
+                && !CibValues.hasSameConfiguration(
+                        local, tools.copyOn(CibValues.dc(local).orElseThrow()));
     }
 
     /// Returns the root of `document` with the configuration of `configured`. Only Pacemaker may write the status.

@@ -121,6 +121,11 @@ public final class PacemakerTools {
         }
     }
 
+    /// Returns another host's copy of the CIB.
+    public Element copyOn(NodeName host) throws ToolException {
+        return xml("cibadmin", "--query", "--node", host.value(), "--timeout", "5");
+    }
+
     /// Returns the node name of this host.
     public String thisNode() throws ToolException {
         return run("crm_node", "--name").output();

@@ -245,6 +245,28 @@ class ConfigurationWriterTest {
         assertEquals("0", cib.stored().attribute("have-quorum", ""));
     }
 
+    /// Both sides of a partition have reached the same epoch. Pacemaker does not replace the copy with the higher update count.
+    @Test
+    void aHostWhoseCopyHasDivergedGetsThatOfTheDcBeforeItWrites() {
+        cib.store(cib.stored().adding(Element.of("status").adding(memberState("1", "a"))));
+        Element onDc = cib.stored();
+        cib.latest.set(CibValues.withOption(onDc, "batch-limit", "3").with("num_updates", "5"));
+
+        assertEquals(
+                new ClusterReply.Outdated(),
+                attempt(it -> CibValues.withOption(it, "migration-limit", "1")));
+
+        assertEquals(CibVersion.of(onDc).next(), CibVersion.of(cib.stored()));
+        assertTrue(CibValues.hasSameConfiguration(onDc, cib.latest.get().orElseThrow()));
+    }
+
+    @Test
+    void aHigherUpdateCountAloneCostsNoEpoch() {
+        cib.store(cib.stored().adding(Element.of("status").adding(memberState("1", "a"))));
+        cib.latest.set(cib.stored().with("num_updates", "5"));
+        assertOnePatch(it -> CibValues.withOption(it, "migration-limit", "1"));
+    }
+
     private static Element memberState(String id, String host) {
         return Element.of("node_state", "id", id, "uname", host).with("in_ccm", "true");
     }

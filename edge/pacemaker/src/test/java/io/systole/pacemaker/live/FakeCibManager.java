@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Pacemaker 3's tools on a CIB in memory. A patch is the whole new configuration.
+/// Pacemaker 3's tools on a CIB in memory. A patch is the whole new configuration, or only a version if that is unchanged.
 final class FakeCibManager implements Programs {
     final LatestCib latest = new LatestCib();
     final List<Element> versions = new ArrayList<>();
@@ -66,17 +66,25 @@ final class FakeCibManager implements Programs {
     @Override
     public Result run(Duration timeout, List<String> command) {
         if (command.contains("--query")) return new Result(0, CibWriter.write(stored()), "");
-        if (command.contains("crm_diff")) return new Result(1, file(command, "--new"), "");
+        if (command.contains("crm_diff")) return new Result(1, CibWriter.write(diff(command)), "");
         if (command.contains("crm_attribute")) store(withAttribute(command));
         else {
             Element patched = parse(file(command, "--xml-file"));
             if (!CibVersion.of(patched).equals(CibVersion.of(stored()).next()))
                 return new Result(103, "", "");
+            if (patched.child("configuration").isEmpty()) patched = stored();
             if (!TreeEdit.same(nodes(patched), nodes(stored()))) elections++;
             store(patched);
         }
         afterWrite.run();
         return new Result(0, "", "");
+    }
+
+    private static Element diff(List<String> command) {
+        Element changed = parse(file(command, "--new"));
+        return CibValues.hasSameConfiguration(parse(file(command, "--original")), changed)
+                ? changed.withChildren(List.of())
+                : changed;
     }
 
     private Element withAttribute(List<String> command) {
