@@ -57,29 +57,28 @@
     <build.folder>target</build.folder>
 
     <java.release>25</java.release>
-    <java.toolchain>[25,26)</java.toolchain>
 
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
-    <aalto.version>1.3.4</aalto.version>
+    <aalto.version>1.4.0</aalto.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <xz.version>1.12</xz.version>
-    <jline.version>4.6.0</jline.version>
-    <javalin.version>7.2.3</javalin.version>
-    <jetty.version>12.1.12</jetty.version>
-    <jackson.version>3.2.4</jackson.version>
+    <xz.version>1.13</xz.version>
+    <jline.version>4.7.1</jline.version>
+    <javalin.version>7.3.0</javalin.version>
+    <jetty.version>12.1.16</jetty.version>
+    <jackson.version>3.3.1</jackson.version>
     <lit-html.version>3.3.3</lit-html.version>
 
     <junit.version>6.1.3</junit.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <closure.version>v20261118</closure.version>
-    <playwright.version>1.62.0</playwright.version>
+    <playwright.version>1.66.1</playwright.version>
     <axe.version>4.11.3</axe.version>
 
-    <errorprone.version>2.51.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
     <!-- One line, as the compiler wants it. Named checks are errors or are off; all others stay as Error Prone ships them. -->
@@ -120,6 +119,21 @@
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <!-- All of Jetty has one version, also the parts that Javalin brings. -->
+      <dependency>
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-bom</artifactId>
+        <version>${jetty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty.ee10</groupId>
+        <artifactId>jetty-ee10-bom</artifactId>
+        <version>${jetty.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -231,11 +245,6 @@
         <version>${javalin.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.eclipse.jetty</groupId>
-        <artifactId>jetty-unixdomain-server</artifactId>
-        <version>${jetty.version}</version>
-      </dependency>
-      <dependency>
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
@@ -309,8 +318,8 @@
       <plugins>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.2.0</version>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -320,12 +329,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <release>${java.release}</release>
             <parameters>true</parameters>
@@ -340,7 +349,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- With -Dtest and -am, most modules do not have that test. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -361,7 +370,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <excludedEnvironmentVariables>COLUMNS</excludedEnvironmentVariables>
@@ -386,7 +395,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <!-- The modules of proof have tests only. -->
             <skipIfEmpty>true</skipIfEmpty>
@@ -395,12 +404,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.3</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>
@@ -410,22 +419,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -449,7 +458,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <phase>verify</phase>
@@ -464,21 +473,42 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Finds an installed JDK 25 by itself, so Maven may run on an older one. Where there is none the build
-           stops here. The plugin has no message of its own to set, but Maven prints the id of the execution that
-           failed: so the id is the advice. -->
+      <!-- The packages contain the runtime of the JDK that builds them, so a newer one is refused as well. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <inherited>false</inherited>
         <executions>
           <execution>
-            <id>Systole needs a JDK 25: where none is found, install one, for example from https://adoptium.net</id>
+            <id>versions</id>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>${java.toolchain}</version>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,26)</version>
+                  <message>Systole needs a JDK 25, and Maven runs on Java ${java.version}. Set JAVA_HOME to a JDK 25, for example from https://adoptium.net.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Systole needs Maven 3.10 or newer, and this is ${maven.version}. Get it from https://maven.apache.org.</message>
+                </requireMavenVersion>
+              </rules>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>formatting</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>check</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>
@@ -486,7 +516,8 @@
   </build>
 
   <profiles>
-    <!-- Error Prone and NullAway run with every compilation, unless -Dquick asks for the inner loop. -->
+    <!-- Error Prone and NullAway run with every compilation, unless -Dquick asks for the inner loop.
+         The compiler runs inside Maven: .mvn/jvm.config opens its packages to them. -->
     <profile>
       <id>static-checks</id>
       <activation>
@@ -506,27 +537,6 @@
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>-Xplugin:ErrorProne ${errorprone.checks} ${errorprone.warnings}</arg>
-                  <!-- On Java 25 the compiler runs inside Maven, with the options of .mvn/jvm.config. Otherwise each compilation
-                       has a process with those below: it lives for seconds, and reuses the classes that the first one has loaded. -->
-                  <arg>-J-XX:+AutoCreateSharedArchive</arg>
-                  <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/core/model/target/compiler.jsa</arg>
-                  <arg>-J-Xlog:disable</arg>
-                  <arg>-J-Xms400m</arg>
-                  <arg>-J-Xmn200m</arg>
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:+UseSerialGC</arg>
-                  <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-                  <arg>-J-XX:+UseTransparentHugePages</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -596,31 +606,6 @@
         <!-- Last, because it reports on all others. -->
         <module>proof/summary</module>
       </modules>
-    </profile>
-
-    <!-- The formatter runs inside Maven's own JVM and needs 25 there to read today's Java. -->
-    <profile>
-      <id>format</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>formatting</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

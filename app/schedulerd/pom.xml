@@ -48,6 +48,7 @@
   </dependencies>
 
   <build>
+    <finalName>systole-schedulerd</finalName>
     <resources>
       <!-- What the warm-up decides about. -->
       <resource>
@@ -76,7 +77,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <finalName>systole-schedulerd</finalName>
           <outputDirectory>${project.build.directory}/scheduler/lib</outputDirectory>
           <archive>
             <manifest>
@@ -115,12 +115,11 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>${project.basedir}/src/main/assembly/Assemble.java</argument>
                 <argument>${project.basedir}/src/main/scheduler</argument>
                 <argument>${project.build.directory}/scheduler</argument>
-                <argument>${project.basedir}/src/main/assembly/Assemble.java</argument>
               </arguments>
             </configuration>
           </execution>

@@ -16,7 +16,6 @@
   <description>Tests on real Pacemaker clusters with real guests: hosts lose power, network and daemons, and no guest may be interrupted.</description>
 
   <properties>
-    <java.executable>java</java.executable>
     <!-- Each class has its own cluster, which waits most of the time. With more, two cores can't keep the agents' timeouts. -->
     <tests.threads>4</tests.threads>
     <!-- It starts the classes in their order: the long ones first. -->
@@ -83,7 +82,7 @@
             <id>cluster</id>
             <phase>none</phase>
             <configuration>
-              <executable>${java.executable}</executable>
+              <executable>${java.home}/bin/java</executable>
               <classpathScope>test</classpathScope>
               <inheritIo>true</inheritIo>
               <arguments>
@@ -101,16 +100,6 @@
   </build>
 
   <profiles>
-    <!-- Maven chooses no toolchain then, and the `java` of the PATH may be an older one. -->
-    <profile>
-      <id>maven-on-25</id>
-      <activation>
-        <jdk>[25,26)</jdk>
-      </activation>
-      <properties>
-        <java.executable>${java.home}/bin/java</java.executable>
-      </properties>
-    </profile>
     <!-- The packages are built before these tests, which install them. -->
     <profile>
       <id>packages</id>

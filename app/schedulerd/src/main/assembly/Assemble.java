@@ -5,7 +5,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.spi.ToolProvider;
@@ -14,7 +13,7 @@ import java.util.stream.Stream;
 /// Makes the directory `target/scheduler`, which works wherever it is copied: the program, its jars, a Java runtime of its own,
 /// and the cache for a quick start. Run by the build as a source file, with the JDK that compiles everything else.
 ///
-///     java Assemble.java SOURCES TARGET THIS_FILE
+///     java Assemble.java SOURCES TARGET
 @SuppressWarnings("DefaultPackage") // a script: no other class uses it
 final class Assemble {
     /// What the jars use of the JDK: see `jdeps --print-module-deps`. Logging is for the command line, and jdk.net and, for the names
@@ -23,10 +22,6 @@ final class Assemble {
             "java.base,java.logging,java.naming,java.xml,jdk.net,jdk.unsupported";
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        if (Runtime.version().feature() != 25) {
-            again(arguments);
-            return;
-        }
         Path sources = Path.of(arguments[0]);
         Path scheduler = Path.of(arguments[1]);
         Files.createDirectories(scheduler);
@@ -51,21 +46,6 @@ final class Assemble {
         if (code != 0)
             System.out.println(
                     "The scheduler will start a little slower: its cache could not be made (is libqb installed?).");
-    }
-
-    /// Where Maven itself runs on a JDK 25, it is that of JAVA_HOME, and `java` can be another one.
-    private static void again(String[] arguments) throws IOException, InterruptedException {
-        String home = System.getenv("JAVA_HOME");
-        boolean isTried = System.getProperty("again") != null;
-        if (home == null || isTried)
-            throw new IllegalStateException(
-                    "the scheduler needs a runtime of Java 25, and this is Java "
-                            + Runtime.version()
-                            + "; set JAVA_HOME to a JDK 25");
-        var command = new ArrayList<>(List.of(home + "/bin/java", "-Dagain", arguments[2]));
-        command.addAll(List.of(arguments));
-        int code = new ProcessBuilder(command).inheritIO().start().waitFor();
-        if (code != 0) System.exit(code);
     }
 
     /// Linking takes some seconds, so it is done only once.
