@@ -73,7 +73,7 @@ final class AdviceJudge {
             if (!interrupted(original).contains(name) && !names(advice.text(), name))
                 faults.add("5: does not say that it interrupts " + name);
         if (hasMilder(commands, plan, advice)) faults.add("6: is not the mildest");
-        return faults;
+        return List.copyOf(faults);
     }
 
     /// Equal for the same change of different resources, constraints or capacities.

@@ -23,7 +23,7 @@ record OccupiedHost(NodeName host, List<String> resources) {
             var resources = Stream.concat(running, inDoubt(report, host)).distinct().toList();
             if (!resources.isEmpty()) occupied.add(new OccupiedHost(host, resources));
         }
-        return occupied;
+        return List.copyOf(occupied);
     }
 
     private static Stream<String> inDoubt(SimulationReport report, NodeName host) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +110,7 @@ class PromisedAnswersTest extends SimulatedCommands {
             addFields("", JsonReader.read(answer.output()), facts);
         configured.removeAll(before);
         configured.forEach(it -> facts.add("writes " + it));
-        return facts;
+        return Collections.unmodifiableSet(facts);
     }
 
     private void inject(String[] words) {

@@ -34,7 +34,7 @@ final class LocationLifetimes {
             String id = rules.size() == 1 ? location.id() : location.id() + "-" + rule.id();
             locations.add(bare.with("id", id).adding(withLifetimes(rule, lifetimes)));
         }
-        return locations;
+        return List.copyOf(locations);
     }
 
     private static Element ruleForNode(Element location) {

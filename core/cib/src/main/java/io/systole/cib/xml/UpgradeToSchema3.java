@@ -193,9 +193,9 @@ final class UpgradeToSchema3 {
         };
     }
 
-    /// Upgrades an operation: removes its `requires`, and moves the [#OPERATION_SETTINGS] to its meta-attributes.
+    /// Upgrades an operation: removes its attribute "requires", and moves the [#OPERATION_SETTINGS] to its meta-attributes.
     ///
-    /// @param required collects the `requires` of a start or promotion, which becomes a meta-attribute of the resource
+    /// @param required collects that attribute of a start or promotion, which becomes a meta-attribute of the resource
     private static Element operation(Element original, List<Element> required) {
         boolean isStart = Set.of("start", "promote").contains(original.attribute("name", ""));
         var settings = new ArrayList<Element>();
@@ -222,7 +222,7 @@ final class UpgradeToSchema3 {
                 TreeRewriter.block("meta_attributes", upgraded.id() + "-settings", settings));
     }
 
-    /// Returns the pair, or nothing if it is `requires`. That of a start or promotion is then added to `required`.
+    /// Returns the pair, or nothing if its name is "requires". That of a start or promotion is then added to `required`.
     private static List<Element> withoutRequires(
             Element pair, boolean isStart, List<Element> required) {
         if (!pair.attribute("name", "").equals("requires")) return List.of(pair);

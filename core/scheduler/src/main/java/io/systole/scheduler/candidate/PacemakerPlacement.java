@@ -47,8 +47,8 @@ public final class PacemakerPlacement {
     /// Pacemaker's node, if any, for each resource that is free to be placed.
     private final Map<Primitive, Optional<Node>> nodes = new LinkedHashMap<>();
 
-    /// @param pacemakers the assignment under `pacemaker`. It has its own resource and node objects, because each policy reads
-    ///     the CIB anew
+    /// @param pacemakers the assignment under Pacemaker's policy. It has its own resource and node objects, because each policy
+    ///     reads the CIB anew
     /// @param first      the first plan of `continuity`, which was made with only the [StandingHolds]
     public PacemakerPlacement(Assignment pacemakers, ImpactAnalysis first) {
         this.situation = first.situation();

@@ -163,7 +163,7 @@ final class CauseSearch {
             var task = pending.task();
             found.add(new Reason.WaitsForOperation(name, other.plainName(), task, node).asLeaf());
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /// Returns the causes that keep the resource off the node.
@@ -500,7 +500,7 @@ final class CauseSearch {
                     new Reason.NotLive(name, detail, /* unset= */ isUnset && primitive.isVm())
                             .asLeaf());
         }
-        if (!primitive.isVm()) return found;
+        if (!primitive.isVm()) return List.copyOf(found);
         for (Colocation colocation : decided.index.primaries(primitive))
             if (colocation.score().isInfinity()
                     && colocation.primaryRole() == Role.PROMOTED
@@ -512,7 +512,7 @@ final class CauseSearch {
         if (decided.inventory.policy().has(Behavior.HOLD_WITHOUT_CONSENT)
                 && primitive.onDrain() == OnDrain.RELOCATE)
             found.add(new Reason.MayRelocate(name).asLeaf());
-        return found;
+        return List.copyOf(found);
     }
 
     /// Returns a cause that names another resource as responsible for the outcome; empty if there is no such resource.

@@ -159,7 +159,7 @@ final class NodeObstacles {
         found.addAll(bans(named.collective(), node));
         if (found.isEmpty())
             found.add(new Reason.AllInstancesPlaced(named.name(), named.most()).asLeaf());
-        return found;
+        return List.copyOf(found);
     }
 
     /// Returns what made the score negative. If it is −INFINITY, only the parts of −INFINITY count. On a node that can't

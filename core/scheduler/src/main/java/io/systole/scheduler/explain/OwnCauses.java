@@ -82,7 +82,7 @@ final class OwnCauses {
                     new Reason.Disabled(name, /* requested= */ true)
                             .causedBy(setting(primitive, "target-role")));
         found.addAll(tickets(primitive));
-        return found;
+        return List.copyOf(found);
     }
 
     private Optional<Cause> uncertainLocation(Primitive primitive) {

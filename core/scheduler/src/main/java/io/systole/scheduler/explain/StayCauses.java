@@ -36,7 +36,7 @@ record StayCauses(CauseSearch search, DecidedPlan decided) {
                     new Reason.Overruled(primitive.plainName(), node.name(), against, positive)
                             .asLeaf());
         }
-        if (!found.isEmpty()) return found;
+        if (!found.isEmpty()) return List.copyOf(found);
         List<ScorePart> favouring =
                 primitive.isUnique() ? ScorePart.positiveConstraints(scores, node) : List.of();
         var otherUsableNodes =

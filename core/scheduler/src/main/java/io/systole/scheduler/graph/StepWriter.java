@@ -150,7 +150,7 @@ final class StepWriter {
             for (Primitive running : situation.runningOn(node)) {
                 running.remoteNode().filter(Node::isGuest).ifPresent(guest -> ids.add(guest.id()));
             }
-            return ids;
+            return List.copyOf(ids);
         }
         boolean disconnects =
                 action.is(Task.STOP) && !followsArrival && action.isOf(Primitive::isConnection);

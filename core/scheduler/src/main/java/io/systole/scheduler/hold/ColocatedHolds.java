@@ -117,7 +117,7 @@ record ColocatedHolds(RunningResources running) {
             var parts = new ArrayList<>(List.of(replica.container()));
             replica.address().ifPresent(parts::add);
             replica.connection().ifPresent(parts::add);
-            if (parts.contains(held)) return parts;
+            if (parts.contains(held)) return List.copyOf(parts);
         }
         return List.of();
     }

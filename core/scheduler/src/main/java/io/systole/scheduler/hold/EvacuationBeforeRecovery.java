@@ -99,7 +99,7 @@ final class EvacuationBeforeRecovery {
                     .flatMap(instance -> reserveTarget(vm, home, instance))
                     .ifPresent(moves::add);
         }
-        return moves;
+        return List.copyOf(moves);
     }
 
     /// Returns the parts of clone instances that the plan interrupts, by the node on which they run.

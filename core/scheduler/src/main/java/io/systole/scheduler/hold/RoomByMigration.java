@@ -41,12 +41,13 @@ public record RoomByMigration(PlanReview review, AvailableNodes nodes) implement
     /// Returns the moves that make room for resources that are down for lack of it, or for a partner that excludes them. The highest priority comes first.
     public List<FixedPlacement> forStopped() {
         var holds = new ArrayList<FixedPlacement>();
-        for (Resource resource : review.assignment().topLevel())
-            if (firstUnplaced(resource).orElse(null) instanceof Primitive it && couldStart(it)) {
-                nodes.release(it);
-                var moves = reserveRoom(it);
-                holds.addAll(moves.isEmpty() ? movePartnerAway(it) : moves);
-            }
+        for (Resource resource : review.assignment().topLevel()) {
+            Primitive unplaced = firstUnplaced(resource).orElse(null);
+            if (unplaced == null || !couldStart(unplaced)) continue;
+            nodes.release(unplaced);
+            var moves = reserveRoom(unplaced);
+            holds.addAll(moves.isEmpty() ? movePartnerAway(unplaced) : moves);
+        }
         return holds;
     }
 

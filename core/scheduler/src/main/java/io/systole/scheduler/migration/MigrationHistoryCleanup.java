@@ -77,7 +77,7 @@ public final class MigrationHistoryCleanup {
                 actions.add(draft.obtain(resource, Task.DELETE, node, Necessity.REQUIRED));
         // A reminder is a monitor that only passes the current parameters to the resource's host.
         remembered.planReminder(draft, actions).ifPresent(actions::add);
-        return actions;
+        return List.copyOf(actions);
     }
 
     /// Returns the nodes whose histories are to be deleted: all that have recorded a migration or former parameters.

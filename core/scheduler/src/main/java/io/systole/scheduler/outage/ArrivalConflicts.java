@@ -61,9 +61,9 @@ public final class ArrivalConflicts {
             if (!earlier.contains(stop)) late.add(resident);
         });
         if (late.isEmpty()) return List.of();
-        if (usesUtilization && isOverfull(node, arrival, leaving, late)) return late;
+        if (usesUtilization && isOverfull(node, arrival, leaving, late)) return List.copyOf(late);
         late.removeIf(resident -> !mustNotMeet(arriving, resident));
-        return late;
+        return List.copyOf(late);
     }
 
     /// Returns the resources that will leave the node, each with its stop action on the node.

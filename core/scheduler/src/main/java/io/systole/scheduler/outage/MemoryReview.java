@@ -74,7 +74,7 @@ public final class MemoryReview {
             if (lack.isPresent()) holds.add(Hold.inPlace(vm, situation, lack.get()));
             else free.computeIfPresent(target, (_, left) -> left - memory.need(vms, target));
         }
-        return holds;
+        return List.copyOf(holds);
     }
 
     /// Returns each of the [#holds] with a hold for another migration that can wait, up to `limit` pairs.

@@ -72,7 +72,7 @@ public final class InstanceHandover {
                     replacements.add(new Replacement(instance, arriving));
             }
         }
-        return replacements;
+        return List.copyOf(replacements);
     }
 
     /// Chooses the moving instances that start before they stop. Each runs twice for a while, so only as many are chosen

@@ -140,7 +140,7 @@ public final class RestartsAfterBoot {
             if (own.isEmpty()) return List.of();
             boots.addAll(own.get());
         }
-        return boots;
+        return List.copyOf(boots);
     }
 
     /// Returns empty if the dependency stays down.

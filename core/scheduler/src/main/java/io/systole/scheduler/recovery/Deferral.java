@@ -91,6 +91,6 @@ public final class Deferral {
         for (Primitive resource : spared.keySet())
             for (PlannedAction it : analysis.chosen(resource))
                 if (it.takesDown() && !it.cleansUp() && !awaited.contains(it)) stops.add(it);
-        return stops;
+        return List.copyOf(stops);
     }
 }

@@ -10,6 +10,7 @@ import io.systole.scheduler.situation.OperationHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,6 +73,6 @@ final class Incompatibilities {
                     defects.putIfAbsent(
                             it, new HostFact.Unfit(vm.id(), HostFact.Defect.NOT_COMPARED, "")));
         activity.active.forEach(defects::remove);
-        return defects;
+        return Collections.unmodifiableMap(defects);
     }
 }

@@ -46,7 +46,7 @@ final class ReportedGuests {
                     violations.add(new PlanViolation.ActiveTwice(step, host.name()));
             }
         }
-        return violations;
+        return List.copyOf(violations);
     }
 
     /// Returns the hosts on which each VM runs by a current report.

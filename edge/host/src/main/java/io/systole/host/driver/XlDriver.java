@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -189,7 +190,7 @@ final class XlDriver implements GuestDriver {
             definitions
                     .read(link.toString(), Definition.Kind.XEN)
                     .ifPresent(it -> byDomain.put(Definition.xlName(it.copy().text()), link));
-        return byDomain;
+        return Collections.unmodifiableMap(byDomain);
     }
 
     private boolean isXendomainsDisabled() {

@@ -161,6 +161,6 @@ final class HostPrechecker {
                                     .orElse(definition);
                     results.addAll(risks.ofState(inEffect));
                 });
-        return results;
+        return List.copyOf(results);
     }
 }

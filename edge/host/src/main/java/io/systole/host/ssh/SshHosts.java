@@ -65,7 +65,7 @@ public final class SshHosts implements DomainHosts {
                 List.of("-o", "ConnectTimeout=" + CONNECT_SECONDS * HostSlowness.now().factor()));
         options.forEach(it -> command.addAll(List.of("-o", it)));
         command.addAll(List.of("--", host.value(), "sh"));
-        return command;
+        return List.copyOf(command);
     }
 
     @Override

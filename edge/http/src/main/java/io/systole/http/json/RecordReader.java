@@ -9,6 +9,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -164,6 +165,6 @@ public final class RecordReader {
         var read = new LinkedHashMap<String, Object>();
         for (var member : members.entrySet())
             read.put(member.getKey().toString(), value(member.getValue(), elementType, name));
-        return read;
+        return Collections.unmodifiableMap(read);
     }
 }

@@ -91,7 +91,7 @@ public final class MessageWriter {
             byte[] piece = Arrays.copyOfRange(text, from, to);
             parts.add(part(number, flags | partFlags, parts.size(), piece));
         }
-        return parts;
+        return List.copyOf(parts);
     }
 
     private static byte[] part(int number, int flags, int index, byte[] text) {

@@ -42,6 +42,8 @@ record EventPlayer(
             case SETTLE,
                     WAIT,
                     WITHOUT,
+                    MISREAD,
+                    OVERLOOK_LOSSES,
                     MEASURE,
                     OLD_PROCESSOR,
                     FOLLOW_UP,

@@ -214,7 +214,7 @@ final class SearchRun {
         if (judged.player().abortable(setting.victim()).isPresent())
             for (Kind abort : List.of(Kind.ABORT, Kind.ABORT_TOO_LATE))
                 events.add(Event.of(abort, setting.victim()));
-        return events;
+        return List.copyOf(events);
     }
 
     private <T> Optional<T> choose(List<T> faults) {

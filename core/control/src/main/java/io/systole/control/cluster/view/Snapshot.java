@@ -118,7 +118,7 @@ public final class Snapshot {
                                 .orElse(ServiceReport.EMPTY)
                                 .watches());
         watches.values().removeIf(it -> !it.isValid(now));
-        return watches;
+        return Collections.unmodifiableMap(watches);
     }
 
     public synchronized Cib cib() {

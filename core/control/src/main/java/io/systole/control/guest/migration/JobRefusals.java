@@ -61,6 +61,6 @@ final class JobRefusals {
                             new MigrationReport.Aborted(
                                     failure.key, "it had to wait for " + fact.job().describe()));
                 }
-        return reports;
+        return List.copyOf(reports);
     }
 }

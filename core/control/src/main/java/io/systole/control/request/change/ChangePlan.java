@@ -169,7 +169,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         var defects = new ArrayList<>(ForcedMigrations.lackOfMemory(schedule, parts, target));
         if (!ForcedMigrations.obstacles(before, parts, List.of(target)).isEmpty())
             defects.addAll(0, ForcedMigrations.obstacles(after(), parts, List.of(target)));
-        return defects;
+        return List.copyOf(defects);
     }
 
     public Verdict verdict() {

@@ -98,7 +98,7 @@ public record CheckService(String resource, Optional<CheckSettings> check)
             notes.add(
                     "%s gets on-change=keep, so that the new parameter monitor_scripts needs no restart under the policy continuity."
                             .formatted(resource));
-        return notes;
+        return List.copyOf(notes);
     }
 
     private List<String> regularNotes(CheckSettings wanted, Snapshot cluster) {

@@ -145,7 +145,7 @@ public record DeclareCapacity() implements Request {
                     .ifPresent(it -> notes.add("%s gets a capacity of %d MB.".formatted(host, it)));
         notes.add(
                 "From then on, a VM that fits on no host stays down, and a new host runs no VM until you give it capacities.");
-        return notes;
+        return List.copyOf(notes);
     }
 
     @Override

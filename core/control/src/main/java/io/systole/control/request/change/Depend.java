@@ -171,7 +171,7 @@ public record Depend(String resource, String on, Variant variant) implements Dep
             notes.add(
                     "While %s is down, %s can't migrate under the policy pacemaker: a drain of its host stops it."
                             .formatted(on, resource));
-        return notes;
+        return List.copyOf(notes);
     }
 
     private String startNote(DependencyGraph graph) {

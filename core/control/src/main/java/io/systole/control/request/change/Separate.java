@@ -207,7 +207,7 @@ public record Separate(List<String> resources, Variant variant) implements Depen
     public List<String> notes(ChangePlan plan) {
         if (refusal(plan).isPresent()) return List.of();
         var notes = new ArrayList<>(List.of(rule()));
-        if (variant == Variant.NONE) return notes;
+        if (variant == Variant.NONE) return List.copyOf(notes);
         notes.add(
                 "With fewer than %d hosts available, %s."
                         .formatted(
@@ -217,7 +217,7 @@ public record Separate(List<String> resources, Variant variant) implements Depen
                                         : "they share a host"));
         if (variant == Variant.IF_POSSIBLE)
             together(plan.after().atRest()).map("For now %s."::formatted).ifPresent(notes::add);
-        return notes;
+        return List.copyOf(notes);
     }
 
     private String rule() {

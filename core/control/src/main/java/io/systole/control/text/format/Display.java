@@ -62,6 +62,6 @@ public record Display(
         var lines = new ArrayList<String>();
         for (String line : Commands.alternatives(steps))
             lines.add(lines.isEmpty() ? line : "or: " + line);
-        return lines;
+        return List.copyOf(lines);
     }
 }

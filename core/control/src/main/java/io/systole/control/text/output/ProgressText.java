@@ -79,6 +79,6 @@ public final class ProgressText {
                 lines.add(ShutdownText.ofEmpty(host, cluster.view().shutdown(host)));
         });
         MaintenanceAdvice.next(now).ifPresent(lines::add);
-        return lines;
+        return List.copyOf(lines);
     }
 }

@@ -48,8 +48,9 @@ class PossibleGuestsTest {
                     <node_state id="2" uname="xen2" in_ccm="true" crmd="online">%s</node_state>
                   </status>
                 </cib>
-                """;
-        var parsed = XmlTreeReader.parse(new StringReader(cib.formatted(xen1, xen2)), "a test");
+                """
+                        .formatted(xen1, xen2);
+        var parsed = XmlTreeReader.parse(new StringReader(cib), "a test");
         return PossibleGuests.on(
                         new NodeName("xen1"), ((XmlTreeReader.Parsed.Tree) parsed).root(), NOW)
                 .contains("web");
