@@ -224,10 +224,12 @@ final class ScenarioCib {
                     move.times() > 0
                             ? new AnnotatedStepNumber.Note.MigrationFailures(move.times())
                             : AnnotatedStepNumber.Note.NONE;
-            return Optional.of(
+            PastOperation departure =
                     next(resource, "migrate_to", 0)
                             .step(new AnnotatedStepNumber(call, note).encoded())
-                            .rc(move.stage() == Stage.STRANDED ? 1 : 0, 0));
+                            .rc(move.stage() == Stage.STRANDED ? 1 : 0, 0);
+            String error = scenario.migrationErrors.get(resource.name);
+            return Optional.of(error == null ? departure : departure.with("exit-reason", error));
         }
         boolean hasAnswered = move.stage() == Stage.ARRIVED || move.stage() == Stage.REJECTED;
         if (!hasAnswered || !move.to().equals(node)) return Optional.empty();

@@ -42,6 +42,7 @@ import java.util.stream.Collectors;
 /// | `migrated NAME from NODE to NODE [SECONDS]` | `migrate_to` succeeded, nothing is known of `migrate_from` |
 /// | `arrived NAME from NODE to NODE` | `migrate_from` succeeded too, the source is not cleaned up yet |
 /// | `stranded NAME from NODE to NODE [SECONDS [times N]]` | `migrate_to` failed that long ago (default: an hour), for the Nth time in a row |
+/// | `error NAME TEXT` | the error of its failed `migrate_to` |
 /// | `rejected NAME from NODE to NODE [SECONDS]` | `migrate_to` succeeded, and `migrate_from` failed |
 /// | `starting NAME on NODE` | its start is still running there |
 /// | `was NAME AGENT` | it had this agent when it was started |
@@ -121,6 +122,7 @@ final class ScenarioCluster {
     final Set<String> joining = new LinkedHashSet<>();
     final List<Failure> failures = new ArrayList<>();
     final List<Migration> migrations = new ArrayList<>();
+    final Map<String, String> migrationErrors = new LinkedHashMap<>();
     final List<ProbeResult> probeResults = new ArrayList<>();
     final List<ChangeCheck> changeChecks = new ArrayList<>();
     final Set<String> closed = new LinkedHashSet<>();
@@ -212,6 +214,7 @@ final class ScenarioCluster {
             case "migrated" -> move(words, Stage.LEFT);
             case "arrived" -> move(words, Stage.ARRIVED);
             case "stranded" -> move(words, Stage.STRANDED);
+            case "error" -> migrationErrors.put(words.removeFirst(), String.join(" ", words));
             case "rejected" -> move(words, Stage.REJECTED);
             case "starting" -> starting.put(words.get(0), words.get(2));
             case "was" -> formerAgents.put(words.get(0), words.get(1));

@@ -3,6 +3,7 @@ package io.systole.scheduler.observe;
 import io.systole.cib.config.ResourceTree;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ChangeMonitor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 /// Lists the configured primitives for commands and diagnostics, with their options as the scheduler resolves them. Lists are in
 /// CIB order.
 public final class ConfiguredResources {
+    private final Inventory inventory;
     private final ResourceTree tree;
 
     /// The primitives by configured id. A cloned primitive is represented by its first instance.
@@ -21,6 +23,7 @@ public final class ConfiguredResources {
     private final Set<String> single;
 
     ConfiguredResources(Inventory inventory) {
+        this.inventory = inventory;
         tree = inventory.cib().resources();
         single = tree.unclonedPrimitives();
         for (Primitive it : inventory.primitives()) primitives.putIfAbsent(it.baseId(), it);
@@ -55,6 +58,18 @@ public final class ConfiguredResources {
     /// Returns the capacity that a primitive needs, as written.
     public Map<String, String> utilization(String name) {
         return primitive(name).map(Primitive::utilization).orElse(Map.of());
+    }
+
+    /// Returns the parameters of a primitive's agent, without those that depend on the node.
+    public Map<String, String> parameters(String name) {
+        return primitive(name)
+                .map(it -> inventory.parameters(it, Optional.empty()))
+                .orElse(Map.of());
+    }
+
+    /// Whether the primitive has `on-change=keep`.
+    public boolean keepsRunningAfterChange(String name) {
+        return primitive(name).filter(ChangeMonitor::isWantedFor).isPresent();
     }
 
     public boolean hasFenceDevice() {

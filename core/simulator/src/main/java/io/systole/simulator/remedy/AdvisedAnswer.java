@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /// An explanation of the scheduler's decision, such as the answer to `systole why`, with the fix that would change it.
 ///
-/// @param outlook what happens when a maintenance ends, or what to do if a host does not return, as sentences
+/// @param outlook sentences beside the fix, such as what happens when a maintenance ends, or a step that can't be simulated
 public record AdvisedAnswer<T>(T answer, Optional<Fix> fix, Optional<String> outlook) {
     public AdvisedAnswer(T answer, Optional<Fix> fix) {
         this(answer, fix, Optional.empty());

@@ -105,6 +105,7 @@ public final class Advisor {
                 fix,
                 afterMaintenance(why)
                         .or(() -> quorumAdvice(why))
+                        .or(() -> UnsafeMigration.advice(why.causes(), plan))
                         .or(() -> fix.flatMap(this::leftDown)));
     }
 
@@ -151,9 +152,8 @@ public final class Advisor {
                 .map(it ->
                         new AdvisedAnswer<>(
                                 it,
-                                it.verdict().isThere()
-                                        ? Optional.empty()
-                                        : fixFor(resource, node)));
+                                it.verdict().isThere() ? Optional.empty() : fixFor(resource, node),
+                                UnsafeMigration.advice(it.obstacles(), plan)));
     }
 
     /// Returns a fix that brings the resource to the node. If more than a preference is in the way, such as a ban, the fix

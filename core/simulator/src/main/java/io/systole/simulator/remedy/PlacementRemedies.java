@@ -81,7 +81,9 @@ final class PlacementRemedies {
     }
 
     /// Proposes to wait for the next migration attempt, or a move that is not live if the attempts are used up.
-    Stream<Remedy> afterFailure(Reason.MigrationFailed failed) {
+    ///
+    /// @param recurs whether the next attempt is known to fail, too
+    Stream<Remedy> afterFailure(Reason.MigrationFailed failed, boolean recurs) {
         boolean isHopeless =
                 plan.observation().primitives().stream()
                         .anyMatch(
@@ -90,7 +92,7 @@ final class PlacementRemedies {
                 ? provided(
                         "if it can't be made to migrate live",
                         remedies.move(failed.resource(), failed.node(), /* isLive= */ false))
-                : RemedyFactory.waitUntil(failed.until());
+                : when(!recurs, RemedyFactory.waitUntil(failed.until()));
     }
 
     private boolean canMigrate(String resource) {

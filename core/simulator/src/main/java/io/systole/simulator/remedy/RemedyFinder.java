@@ -242,7 +242,8 @@ final class RemedyFinder {
                     when(
                             name.equals("maintenance-mode"),
                             RemedyFactory.option(name, "false", Harm.NONE));
-            case Reason.MigrationFailed it -> placement.afterFailure(it);
+            case Reason.MigrationFailed it ->
+                    placement.afterFailure(it, UnsafeMigration.isRefused(cause, plan));
             // Systole itself removes the constraint of a MOVE when the resource has arrived.
             case Reason.Requested it ->
                     when(

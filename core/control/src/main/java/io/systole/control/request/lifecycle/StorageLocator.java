@@ -10,9 +10,9 @@ import io.systole.control.guest.definition.DomainHosts.Verb;
 import io.systole.control.guest.definition.HostUse;
 import io.systole.control.guest.definition.PathLocation;
 import io.systole.control.guest.vm.StorageResources;
-import io.systole.model.Commands;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
+import io.systole.simulator.remedy.UnsafeMigration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -160,14 +160,8 @@ final class StorageLocator {
                             && !options.matches(".*--(unsafe|copy-storage).*");
             if (needsSharedStorage && place.exists() && !place.isSharedForLibvirt())
                 warnings.add(
-                        "Warning: libvirt does not take %s for shared storage, and may refuse to migrate %s as unsafe. With cache='none' on its disks, you may allow that: `crm_resource --resource %s --set-parameter migrate_options %s`"
-                                .formatted(
-                                        place.type(),
-                                        vm,
-                                        vm,
-                                        Commands.quoted(
-                                                "--parameter-value="
-                                                        + (options + " --unsafe").strip())));
+                        "Warning: libvirt does not take %s for shared storage, and may refuse to migrate %s as unsafe. With cache='none' on its disks, you may allow that: `%s`"
+                                .formatted(place.type(), vm, UnsafeMigration.command(vm, options)));
         }
         return List.copyOf(warnings);
     }
