@@ -256,7 +256,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public void repeatPrechecks() throws InterruptedException {
-        reader.repeatPrechecks(document());
+        reader.repeatPrechecks(this::document);
         reports.clear();
     }
 

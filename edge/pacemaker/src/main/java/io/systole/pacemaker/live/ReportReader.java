@@ -1,8 +1,10 @@
 package io.systole.pacemaker.live;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.HostFact;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.report.DaemonReports;
 import io.systole.control.cluster.report.HostPrechecks;
 import io.systole.control.cluster.report.HostSignals;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Reads the hosts' reports from their private node attributes, for a [LiveCluster]. The module `control` interprets
@@ -118,8 +121,12 @@ public final class ReportReader {
 
     /// Requests new prechecks from all hosts, and waits up to 5 s for the hosts that have reported before. If no host has
     /// a current report, nobody would answer, so nothing is requested.
-    public void repeatPrechecks(Element document) throws InterruptedException {
+    ///
+    /// @param copy this program's copy of the CIB. The wait includes the arrival there of the facts that the hosts have published
+    ///     with their answers, because a plan would otherwise be refused for a fault that has ended
+    public void repeatPrechecks(Supplier<Element> copy) throws InterruptedException {
         Instant began = clock.instant();
+        Element document = copy.get();
         try {
             if (requirePrecheckReports(document).current().findAny().isEmpty()) return;
             // A request is a number in an attribute, above that of any earlier request.
@@ -130,7 +137,8 @@ public final class ReportReader {
             Instant end = clock.instant().plus(ANSWER_TIMEOUT);
             do Thread.sleep(ANSWER_POLL);
             while (clock.instant().isBefore(end)
-                    && requirePrecheckReports(document).isAwaited(request));
+                    && (requirePrecheckReports(document).isAwaited(request)
+                            || !hasLatestFacts(copy.get())));
             lastRequest = request;
         } catch (ToolException failure) {
             lastRequest =
@@ -139,6 +147,17 @@ public final class ReportReader {
                             clock.instant(),
                             Optional.of(failure.getMessage().replaceFirst("\\.$", "")));
         }
+    }
+
+    /// Returns whether the CIB has the same facts of each online host as Pacemaker's attribute daemon, which gets them first.
+    private boolean hasLatestFacts(Element document) throws ToolException {
+        Map<String, String> latest = tools.attribute(HostFact.ATTRIBUTE);
+        return CibValues.clusterNodes(document).keySet().stream()
+                .filter(host -> CibValues.isOnline(document, host))
+                .allMatch(host ->
+                        CibValues.transientAttribute(document, host, HostFact.ATTRIBUTE)
+                                .orElse("")
+                                .equals(latest.getOrDefault(host.value(), "")));
     }
 
     private PrecheckReports requirePrecheckReports(Element document) throws ToolException {

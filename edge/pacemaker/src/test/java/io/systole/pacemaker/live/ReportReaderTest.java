@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.HostFact;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.cluster.report.MigrationProblem;
 import io.systole.control.cluster.report.MissedPrecheck;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /// xen2 has reported that the disk of `web` is missing there.
@@ -26,6 +28,7 @@ class ReportReaderTest {
     private static final Instant REPORTED = Instant.parse("2026-01-05T08:00:00Z");
     private static final PrecheckResult MISSING =
             new PrecheckResult.Lacks("web", MigrationProblem.Kind.FILE_MISSING, "/srv/my web.img");
+    private static final String FAULT = "web uplink-lost bridge lan";
     private static final Element DOCUMENT =
             ((XmlTreeReader.Parsed.Tree)
                             XmlTreeReader.parse(
@@ -45,11 +48,12 @@ class ReportReaderTest {
     /// The calls with this argument fail.
     private String failing = "";
 
-    /// Each call takes two seconds.
+    private Duration timePerCall = Duration.ofSeconds(2);
+
     private final ReportReader checks =
             new ReportReader(
                     new PacemakerTools((_, command) -> {
-                        now = now.plusSeconds(2);
+                        now = now.plus(timePerCall);
                         String name = command.get(command.indexOf("--name") + 1);
                         if (command.contains(failing)) return new Programs.Result(1, "", "refused");
                         if (command.contains("--update")) attributes.put(name, command.getLast());
@@ -81,7 +85,7 @@ class ReportReaderTest {
     @Test
     void aHostThatAnswersIsBelieved() throws InterruptedException {
         answers = true;
-        checks.repeatPrechecks(DOCUMENT);
+        checks.repeatPrechecks(() -> DOCUMENT);
         assertEquals(
                 List.of("web can't migrate to xen2: its disk /srv/my web.img is missing there."),
                 findings());
@@ -89,9 +93,48 @@ class ReportReaderTest {
         assertEquals(List.of(), missed());
     }
 
+    /// The host has withdrawn a fault with its answer, but that change reaches this copy of the CIB three seconds later.
+    @Test
+    void theFactsOfAnAnswerAreAwaitedInTheCib() throws InterruptedException {
+        answers = true;
+        timePerCall = Duration.ofMillis(200);
+        Instant arrival = now.plusSeconds(3);
+        Supplier<Element> copy = () -> now.isBefore(arrival) ? withFormerFault() : DOCUMENT;
+
+        checks.repeatPrechecks(copy);
+
+        assertEquals(DOCUMENT, copy.get());
+        assertTrue(now.isBefore(arrival.plusSeconds(1)), "the wait ends with the arrival");
+    }
+
+    /// Pacemaker erases the attributes of a host whose controller has died, but only from the CIB.
+    @Test
+    void factsThatNeverArriveDoNotDiscreditTheAnswer() throws InterruptedException {
+        answers = true;
+        timePerCall = Duration.ofSeconds(1);
+        attributes.put(HostFact.ATTRIBUTE, FAULT);
+        checks.repeatPrechecks(() -> DOCUMENT);
+        assertEquals(List.of(), missed());
+    }
+
+    private static Element withFormerFault() {
+        Element fact = Element.of("nvpair", "name", HostFact.ATTRIBUTE, "value", FAULT);
+        Element state =
+                DOCUMENT.grandchildren("status", "node_state")
+                        .findFirst()
+                        .orElseThrow()
+                        .adding(
+                                Element.of("transient_attributes")
+                                        .adding(Element.of("instance_attributes").adding(fact)));
+        return DOCUMENT.withChildren(
+                List.of(
+                        DOCUMENT.child("configuration").orElseThrow(),
+                        Element.of("status").adding(state)));
+    }
+
     @Test
     void aLateHostKeepsItsFindings() throws InterruptedException {
-        checks.repeatPrechecks(DOCUMENT);
+        checks.repeatPrechecks(() -> DOCUMENT);
         assertEquals(1, findings().size());
         assertEquals(
                 "The checks on xen2 are late, so earlier findings are used.",
@@ -101,7 +144,7 @@ class ReportReaderTest {
     @Test
     void aFailureOfTheAttributesIsNoPass() throws InterruptedException {
         failing = "--update";
-        checks.repeatPrechecks(DOCUMENT);
+        checks.repeatPrechecks(() -> DOCUMENT);
         assertEquals(1, findings().size());
         assertEquals(List.of(MissedPrecheck.Reason.NOT_ASKED), missed());
         failing = "--query";
