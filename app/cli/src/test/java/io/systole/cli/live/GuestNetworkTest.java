@@ -206,6 +206,20 @@ class GuestNetworkTest extends SimulatedCommands {
         expect(0, "migrate shop n2");
     }
 
+    /// n2 is the witness of the VMs that migrate first, and n3 takes over only after some seconds.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4, 8})
+    void noMoreAreCutOffJustAfterTheirWitnessHasLeft(int seconds) {
+        start(3, /* isChecked= */ true);
+        List.of("web", "mail").forEach(it -> meta(it, "priority", "10"));
+        pass(10);
+        cluster.network().set(N3, Port.HOST_ONLY);
+        cluster.membership().shutDown(N2);
+        pass(seconds);
+        expect(12, "drain n1", "has cut off");
+        assertEquals(Set.of("web", "mail"), cutOff);
+    }
+
     @Test
     void withAThirdHostItMovesOnAndTheDrainEnds() {
         start(3, /* isChecked= */ true);

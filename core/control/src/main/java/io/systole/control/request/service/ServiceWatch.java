@@ -40,7 +40,7 @@ final class ServiceWatch {
     private Instant awayAt = Instant.MIN;
     private Instant movedAt = Instant.EPOCH;
 
-    /// Whether the service was up here before its present migration, and whether another host reached it.
+    /// Whether the service was up here before its present migration, and whether other hosts reached it when they last tried.
     private boolean wasUp;
 
     private boolean wasWitnessed;
@@ -146,16 +146,19 @@ final class ServiceWatch {
                                                         && isWitnessed()),
                                         now));
         if (announcement.isEmpty()) departure = Optional.empty();
-        if (hosted.isEmpty()) wasUp = false;
-        else if (isSettled(vms, now)) {
-            wasWitnessed = isWitnessed();
-            wasUp = passes() || wasWitnessed;
+        if (hosted.isEmpty()) {
+            wasUp = false;
+            wasWitnessed = false;
+        } else if (isSettled(vms, now)) {
+            // When a witness leaves, no host reports until the next has taken over.
+            if (!peers.about(vm, Instant.MIN).isEmpty()) wasWitnessed = isWitnessed();
+            wasUp = passes() || isWitnessed();
         }
         // A host may reach only its own guests, as behind NAT.
         if (vms.networkDefect(vm, self)
                 .filter(it -> it.defect() == HostFact.Defect.UPLINK_LOST)
                 .isPresent()) attempts.setReached(false);
-        else if (passes() && (hosted.isEmpty() || wasWitnessed) && isSettled(vms, now))
+        else if (passes() && (hosted.isEmpty() || isWitnessed()) && isSettled(vms, now))
             attempts.setReached(true);
         aloneSince = failsAlone() ? aloneSince.or(() -> Optional.of(now)) : Optional.empty();
     }
