@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds fixes: changes of the cluster that would alter a plan, confirmed by simulation. All advice to change the cluster comes
-/// from here, and has passed the [RemedyFilter].
+/// Finds fixes: changes of the cluster that would alter a plan, confirmed by simulation. Each has passed the [RemedyFilter].
+/// A step that can't be simulated is only named in an answer's outlook.
 ///
 /// Each simulation costs as much as a decision of the scheduler, so a larger cluster gets fewer simulations. Not thread-safe.
 public final class Advisor {
