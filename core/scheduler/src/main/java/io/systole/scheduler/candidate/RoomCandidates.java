@@ -2,6 +2,7 @@ package io.systole.scheduler.candidate;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.capacity.Inseparables;
 import io.systole.scheduler.hold.RoomByMigration;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -54,8 +55,7 @@ public final class RoomCandidates {
         var purpose = new DirectedMove.Spares(crowdedOut.getFirst(), /* isDown= */ true);
         var kept = new HashSet<>(crowdedOut);
         for (Interruption it : analysis.interruptions())
-            if (it.to().isEmpty() && crowdedOut.contains(it.cause().root()))
-                kept.add(it.resource());
+            if (it.to().isEmpty() && stopsWith(crowdedOut, it, analysis)) kept.add(it.resource());
         var placements = new ArrayList<FixedPlacement>();
         for (Node node : situation.nodes())
             for (Primitive it : situation.runningOn(node))
@@ -64,6 +64,15 @@ public final class RoomCandidates {
                         && (kept.contains(it) || assignment.isOn(it, node)))
                     placements.add(new DirectedMove(it, node, purpose));
         return assignment.holds().with(placements);
+    }
+
+    /// Whether the interruption follows from that of one of the `others`, or its resource has no place without one of them.
+    private static boolean stopsWith(
+            List<Primitive> others, Interruption it, ImpactAnalysis analysis) {
+        return others.contains(it.cause().root())
+                || (it.hasNoPlace()
+                        && Inseparables.of(it.resource(), analysis.constraints().all()).stream()
+                                .anyMatch(others::contains));
     }
 
     private static boolean interruptsVm(Primitive root, ImpactAnalysis analysis) {
