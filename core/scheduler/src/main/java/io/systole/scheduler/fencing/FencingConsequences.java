@@ -1,5 +1,6 @@
 package io.systole.scheduler.fencing;
 
+import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -43,22 +44,48 @@ final class FencingConsequences {
         }
     }
 
+    /// Leaves the fencing for a later plan, and with it the starts and promotions that wait for it. The node is not probed
+    /// and its facts are not read, so a resource that seems down may run there.
+    void postpone(Node node, Action fence) {
+        fence.setRunnable(false);
+        for (Resource resource : assignment.topLevel()) {
+            resource.forEachPrimitive(primitive -> {
+                if (!assignment.isManaged(primitive)) return;
+                for (Action action : List.copyOf(draft.actionsOf(primitive)))
+                    if (bringsUp(action, primitive)
+                            && (action.prerequisite() == Prerequisite.FENCING
+                                    || mayRunUnprobed(action, primitive, node)))
+                        draft.order(fence, action, OrderFlag.PLAIN, OrderFlag.GATE);
+            });
+        }
+    }
+
+    /// Whether the action gives the resource a role in which it does not serve now.
+    private boolean bringsUp(Action action, Primitive resource) {
+        if (action.is(Task.PROMOTE)) return assignment.currentRole(resource) != Role.PROMOTED;
+        return action.is(Task.START) && !situation.isServing(resource);
+    }
+
     /// Orders the resource's actions after the fencing, if their prerequisite calls for it.
     private void delayStarts(Primitive resource, Node node, Action fence) {
         for (Action action : List.copyOf(draft.actionsOf(resource))) {
             // An evacuation must come before the fencing. Other migrations start nothing new, so
             // they need not wait for it either.
             if (action.task().isMigration() && assignment.of(node).isBeingEvacuated()) continue;
-            if (action.prerequisite() == Prerequisite.FENCING) {
+            if (action.prerequisite() == Prerequisite.FENCING)
                 draft.order(fence, action, OrderFlag.PLAIN);
-            } else if (action.prerequisite() == Prerequisite.QUORUM && action.is(Task.START)) {
-                // This start needs no fencing in general. But without a probe result from the
-                // node, the resource may still be running there.
-                boolean mayRunThere = assignment.isAllowed(resource, node);
-                if (mayRunThere && !hasKnownStateOn(resource, node))
-                    draft.order(fence, action, OrderFlag.PLAIN, OrderFlag.GATE);
-            }
+            else if (mayRunUnprobed(action, resource, node))
+                draft.order(fence, action, OrderFlag.PLAIN, OrderFlag.GATE);
         }
+    }
+
+    /// Whether this is a start that needs no fencing in general, of a resource that may still be running on the node, because
+    /// there is no probe result from it.
+    private boolean mayRunUnprobed(Action action, Primitive resource, Node node) {
+        return action.prerequisite() == Prerequisite.QUORUM
+                && action.is(Task.START)
+                && assignment.isAllowed(resource, node)
+                && !hasKnownStateOn(resource, node);
     }
 
     /// Whether the node's history shows the state of the resource. For an anonymous instance, its parent's state counts,

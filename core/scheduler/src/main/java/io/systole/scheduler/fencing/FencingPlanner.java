@@ -61,7 +61,10 @@ public final class FencingPlanner {
                 continue;
             }
             if (anyManaged && condition.unclean() && situation.canFence(node)) {
-                if (waitsForEvacuation(node)) continue;
+                if (waitsForEvacuation(node)) {
+                    consequences.postpone(node, fencingRequests.fencing(node));
+                    continue;
+                }
                 Action fence = fenceNode(node);
                 if (isDc) dcDown = Optional.of(fence);
                 else {
