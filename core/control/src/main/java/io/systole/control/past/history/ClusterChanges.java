@@ -1,6 +1,7 @@
 package io.systole.control.past.history;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.patch.CibVersion;
 import io.systole.control.past.trace.Downtime;
 import io.systole.control.past.trace.HostEvent;
 import io.systole.control.past.trace.NewOperationFinder;
@@ -34,8 +35,10 @@ final class ClusterChanges {
     private final ResourceTraces traces;
     private final MembershipChanges membership;
     private final FailedCheckTracker checks;
+    private CibVersion version;
 
     ClusterChanges(Element first, Instant at) {
+        version = CibVersion.of(first);
         checks = new FailedCheckTracker(first);
         traces = new ResourceTraces(first, operations.start(first, at));
         membership = new MembershipChanges(traces);
@@ -51,6 +54,11 @@ final class ClusterChanges {
     News in(Element document, Instant at) {
         List<HostEvent> hosts = membership.in(document, at);
         hosts.forEach(traces::follow);
+        CibVersion before = version;
+        version = CibVersion.of(document);
+        if (!version.follows(before))
+            for (HostEvent it : hosts)
+                if (it.what() == HostEvent.Kind.JOINED) traces.returnUnobserved(it.host());
         var found = new ArrayList<PastOperation>();
         var removed = new ArrayList<PastOperation>();
         for (PastOperation operation : operations.advance(document)) {

@@ -134,6 +134,12 @@ public final class ResourceTrace {
             presences.replace(target, Presence.FOUND, Presence.POSSIBLE);
     }
 
+    /// Forgets a migration to the host, unless its source has reported success.
+    void forgetMigrationTo(NodeName host) {
+        if (migrations.to(host).filter(PastOperation::hasSucceeded).isEmpty())
+            migrations.remove(host);
+    }
+
     /// An unmanaged resource may keep running on a host that has left. But no probe will show whether a migration has arrived.
     void leave(NodeName host, Instant at) {
         if (ends.isDoubtedOn(host)) ends.trustCrash();

@@ -62,6 +62,12 @@ public final class ResourceTraces {
         }
     }
 
+    /// Notes that the host has joined while changes were missed. It may have started resources in a partition of its own, so
+    /// a probe that finds one there no longer proves the arrival of an earlier migration.
+    public void returnUnobserved(NodeName host) {
+        traces.values().forEach(it -> it.forgetMigrationTo(host));
+    }
+
     /// @return the arrival of a migration, if this operation is the last of the probes that prove it
     public Optional<PastOperation> follow(PastOperation operation, Element document) {
         ResourceTrace trace = of(operation.resource());

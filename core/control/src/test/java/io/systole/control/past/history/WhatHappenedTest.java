@@ -41,6 +41,8 @@ class WhatHappenedTest {
     private final Map<String, String> operations = new TreeMap<>();
     private final List<JournalEntry> entries = new ArrayList<>();
     private String xen1 = ONLINE;
+    private String xen2 = ONLINE;
+    private int missedChanges;
     private boolean hasQuorum = true;
     private boolean hasHistories = true;
     private String attributes = "";
@@ -97,7 +99,11 @@ class WhatHappenedTest {
         String text =
                 "<cib num_updates='%d' have-quorum='%b'><configuration><nodes><node id='1' uname='xen1'/><node id='2' uname='xen2'/></nodes><resources><primitive id='vm' %s/></resources></configuration><status>%s%s</status></cib>"
                         .formatted(
-                                entries.size(), hasQuorum, AGENT, host(1, xen1), host(2, ONLINE));
+                                entries.size() + missedChanges,
+                                hasQuorum,
+                                AGENT,
+                                host(1, xen1),
+                                host(2, xen2));
         Element document =
                 ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
                         .root();
@@ -164,6 +170,35 @@ class WhatHappenedTest {
                         "xen1 has been fenced.",
                         "vm is started on xen2."),
                 events());
+    }
+
+    /// As the source sees it: the target is lost and returns, and probes then find the VM there.
+    private void findOnTheReturnedTarget(int missed) {
+        result(1, "migrate_to", -1);
+        xen2 = LOST;
+        report();
+        missedChanges = missed;
+        operations.clear();
+        xen2 = ONLINE;
+        report();
+        result(1, "monitor", 7);
+        result(2, "monitor", 0);
+    }
+
+    @Test
+    void probesProveAnArrivalIfNoChangeWasMissed() {
+        findOnTheReturnedTarget(0);
+        assertEquals(
+                List.of(new PastResourceChange.Result.Done(Duration.ofSeconds(5))),
+                movements().stream().map(PastResourceChange::result).toList());
+    }
+
+    @Test
+    void probesProveNoArrivalOnAHostThatMayHaveStartedTheVmUnseen() {
+        findOnTheReturnedTarget(50);
+        assertEquals(
+                List.of(new PastResourceChange.Result.Unfinished()),
+                movements().stream().map(PastResourceChange::result).toList());
     }
 
     @Test
