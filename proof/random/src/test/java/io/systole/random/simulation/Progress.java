@@ -1,7 +1,7 @@
 package io.systole.random.simulation;
 
 /// Reports regularly how many transitions the walks have carried out.
-final class Progress {
+public final class Progress {
     private static final int EVERY = 20_000;
 
     private final int most;
@@ -9,12 +9,12 @@ final class Progress {
     private int done;
     private int reported;
 
-    Progress(int most) {
+    public Progress(int most) {
         this.most = most;
     }
 
     /// Called when a walk has ended.
-    synchronized void add(long seed, int transitions) {
+    public synchronized void add(long seed, int transitions) {
         done += transitions;
         if (done / EVERY == reported) return;
         reported = done / EVERY;
@@ -23,7 +23,7 @@ final class Progress {
                 done, most, seed, (System.nanoTime() - started) / 1_000_000_000);
     }
 
-    synchronized int done() {
+    public synchronized int done() {
         return done;
     }
 }
