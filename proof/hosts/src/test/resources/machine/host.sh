@@ -51,6 +51,14 @@ mkdir -p .machine
 pivot_root . .machine
 hash -r
 umount -l /.machine
+# libvirt counts a file's users in its attributes, and forgets them when the boot time changes. A test host's never does.
+[[ ! -d /serial ]] || python3 -IS - <<'END'
+import os
+for file in os.scandir("/serial"):
+    for name in os.listxattr(file):
+        if name.startswith("trusted.libvirt."):
+            os.removexattr(file, name)
+END
 if [[ -s /etc/systemd-control-group ]]; then exec unshare --cgroup bash /usr/local/sbin/become-systemd "$pid"; fi
 if [[ -x /etc/at-boot ]]; then /etc/at-boot; fi
 echo "up $pid"
