@@ -53,8 +53,7 @@ class ServiceSimulationIT {
                 System.out.println(finding.getMessage());
                 findings.add(finding.toString().lines().limit(2).collect(Collectors.joining(", ")));
             } catch (RuntimeException crash) {
-                findings.add("seed %d: %s".formatted(seed, crash));
-                throw crash;
+                throw new IllegalStateException("the walk of seed " + seed + " has crashed", crash);
             }
         }
     }
