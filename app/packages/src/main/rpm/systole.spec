@@ -53,13 +53,7 @@ fi
 if [ "$1" = 1 ]; then /usr/lib/systole/package-event installed; else /usr/lib/systole/package-event upgraded; fi
 
 %preun
-hook=/etc/libvirt/hooks/qemu.d/systole
-if [ "$1" = 0 ]; then
-    /usr/lib/systole/package-event removing
-elif [ -L $hook ]; then
-    # A downgrade has just made this link, which AppArmor and SELinux refuse.
-    cp --remove-destination /usr/lib/systole/libvirt-hook $hook || rm -f $hook
-fi
+if [ "$1" = 0 ]; then /usr/lib/systole/package-event removing; fi
 
 %postun
 if [ -d /run/systemd/system ]; then systemctl daemon-reload || true; fi

@@ -54,14 +54,6 @@ public final class Main implements Runnable {
         COMMANDS.put("conformance", () -> new Conformance().command());
     }
 
-    /// Commands for Systole's own scripts, and former command names. The help does not list them.
-    private static final Map<String, Supplier<CommandSpec>> INTERNAL =
-            Map.of(
-                    "__man",
-                    () -> new ManPages().command(),
-                    "generate-completion",
-                    CompletionCommand::byFormerName);
-
     private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
 
     private Main() {}
@@ -103,8 +95,9 @@ public final class Main implements Runnable {
         // Shell completion runs `__names` at each Tab, so this command is set up alone, too.
         if (arguments.length > 0 && arguments[0].equals("__names"))
             return CommandLines.configure(line.addSubcommand(ClusterCommands.names()));
-        var internal = arguments.length == 0 ? null : INTERNAL.get(arguments[0]);
-        if (internal != null) line.addSubcommand(internal.get());
+        // For the package's build. The help does not list it.
+        if (arguments.length > 0 && arguments[0].equals("__man"))
+            line.addSubcommand(new ManPages().command());
         CommandGroups.use(line);
         COMMANDS.values().forEach(command -> line.addSubcommand(command.get()));
         return CommandLines.configure(

@@ -49,7 +49,6 @@ class PromisedCommandsTest {
                 Stream.of(name).filter(_ -> command.getCommandSpec().findOption("--plan") == null),
                 command.getSubcommands().values().stream()
                         .distinct()
-                        .filter(it -> !it.getCommandSpec().usageMessage().hidden())
                         .flatMap(
                                 it -> withoutPlan((name + " " + it.getCommandName()).strip(), it)));
     }
@@ -64,14 +63,6 @@ class PromisedCommandsTest {
                     Promised.systole(words[0], "--help"),
                     line);
         }
-    }
-
-    @Test
-    void completionAnswersToItsFormerNameWhichNoHelpReports() {
-        var answer = Promised.systole("generate-completion");
-        assertEquals(Promised.systole("completion", "bash"), answer);
-        assertTrue(answer.output().contains("complete -F _complete_systole"));
-        assertFalse(Promised.systole("--help").output().contains("generate-completion"));
     }
 
     /// A line for the command, and for each one below it.

@@ -106,7 +106,7 @@ class ApiServiceTest {
             address = new InetSocketAddress(free.getInetAddress(), free.getLocalPort());
         }
         String fingerprint = service(address).start(peers).certificate().fingerprint();
-        var server = new Peer("localhost:" + address.getPort(), fingerprint, Optional.empty());
+        var server = new Peer("localhost:" + address.getPort(), fingerprint);
         var caller =
                 new Identity(Optional.empty(), TestCertificates.forServers(directory, "RSA", 200));
 

@@ -1,5 +1,6 @@
 package io.systole.simulated;
 
+import io.systole.control.cluster.report.JobLimit;
 import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
@@ -401,10 +402,14 @@ public final class SimulatedCluster implements Cluster {
     }
 
     public ReportAttributes reportAttributes() {
-        return daemons.isPresent()
-                ? ReportAttributes.ofLoads(load.reports())
-                        .with(ServiceReport.TYPE, checks.reports())
-                : ReportAttributes.NONE;
+        if (daemons.isEmpty()) return ReportAttributes.NONE;
+        List<LoadReport> loads = load.reports();
+        var jobLimits = new LinkedHashMap<NodeName, JobLimit>();
+        for (LoadReport it : loads)
+            jobLimits.put(it.host(), new JobLimit((int) it.capacity().cores(), /* override= */ 0));
+        return ReportAttributes.ofLoads(loads)
+                .with(JobLimit.TYPE, jobLimits)
+                .with(ServiceReport.TYPE, checks.reports());
     }
 
     /// Returns none: only Xen leaves such domains behind, and that is not simulated.

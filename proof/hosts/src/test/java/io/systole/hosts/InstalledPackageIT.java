@@ -159,7 +159,7 @@ class InstalledPackageIT {
         host.run("git init /tmp/clone; mkdir /tmp/clone/bin");
         host.receive(HOME.resolve("bin/version"), "/tmp/clone/bin/version");
         host.run("git -C /tmp/clone add .");
-        String before = "0.1.0~SNAPSHOT+1034.gd72b7cfa";
+        String before = "0.8.0+20280101000000.gffffffff";
         for (int commit = 1; commit <= 11; commit++) {
             // The first ten have the same time. The last is built in a shallow clone.
             host.run(

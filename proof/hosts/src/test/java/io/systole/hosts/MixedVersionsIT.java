@@ -41,9 +41,6 @@ class MixedVersionsIT {
             printf '%s\\n' [Service] 'BindReadOnlyPaths=/etc/small-meminfo:/proc/meminfo /etc/small-stat:/proc/stat' >/etc/systemd/system/systoled.service.d/small.conf
             """;
 
-    /// Versions before 0.9 don't report it.
-    private static final String UNREPORTED_MEMORY = "The memory of xen1 was not checked";
-
     private final SystemdHosts systemd = new SystemdHosts();
 
     @AfterEach
@@ -108,7 +105,7 @@ class MixedVersionsIT {
                 "drain %s --plan".formatted(guests.getFirst().host()),
                 it ->
                         it.contains("0 outages")
-                                && !it.replace(UNREPORTED_MEMORY, "").contains("not checked")
+                                && !it.contains("not checked")
                                 && !it.contains("earlier findings"));
         drain(guests, other, dc);
         dc.run("systole undrain %s --yes".formatted(other));

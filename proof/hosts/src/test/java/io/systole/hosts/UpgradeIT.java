@@ -43,7 +43,7 @@ class UpgradeIT {
             db.startOn(kvm1);
             try (var client = new DatabaseClient(cluster)) {
                 client.untilAnswered();
-                kvm1.run("systole add db; systole check db tcp://db.example:3306");
+                kvm1.run("systole add db; systole check db mysql://db.example");
                 kvm1.run("systole migrate db kvm2");
                 var watch = cluster.watch();
 
@@ -55,13 +55,6 @@ class UpgradeIT {
                 assertEquals(1, db.boots());
                 assertEquals(List.of(), watch.fencings());
                 assertTrue(kvm1.run("systole check db").contains("passes"));
-
-                // The manual's steps after an upgrade from 0.9.
-                String advice = kvm1.attempt("systole doctor").output();
-                assertTrue(advice.contains("mysql://"), advice);
-                kvm1.run("systole check db mysql://db.example --every 10s; systole wait");
-                client.untilAnswered();
-                assertEquals(1, client.connections());
             }
             // The first was made by the former version, the second by a mixed cluster.
             for (Host host : cluster.hosts())

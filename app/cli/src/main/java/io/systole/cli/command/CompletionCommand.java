@@ -26,18 +26,7 @@ public final class CompletionCommand extends Command {
             """;
 
     public CompletionCommand() {
-        this("1");
-    }
-
-    /// Returns the hidden alias `generate-completion`, for which the shell is optional.
-    public static CommandSpec byFormerName() {
-        CommandSpec former = new CompletionCommand("0..1").command().name("generate-completion");
-        former.usageMessage().hidden(true);
-        return former;
-    }
-
-    private CompletionCommand(String arity) {
-        options.positional(arity, Shell.class, "bash|zsh", "The shell.");
+        options.positional("1", Shell.class, "bash|zsh", "The shell.");
         options.help();
         options.addTo(command());
         command()

@@ -89,12 +89,6 @@ public final class Options {
             this.option = option;
         }
 
-        /// Hides the option from the help.
-        public Named hidden() {
-            option.hidden(true);
-            return this;
-        }
-
         public Flag flag(String description) {
             return new Flag(add(option.type(boolean.class).description(description)));
         }

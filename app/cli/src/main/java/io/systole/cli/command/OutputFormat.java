@@ -8,8 +8,6 @@ import java.util.function.Supplier;
 /// The output formats of a command: text for people, or JSON or YAML for programs.
 public enum OutputFormat {
     table,
-    /// An alias of `table`.
-    text,
     json,
     yaml;
 
@@ -27,7 +25,7 @@ public enum OutputFormat {
         /// Returns the data as JSON or YAML, or the text, depending on the format.
         public String render(Supplier<?> data, Supplier<String> text) {
             return switch (given()) {
-                case table, OutputFormat.text -> text.get();
+                case table -> text.get();
                 case json -> Json.write(data.get());
                 case yaml -> Yaml.write(data.get());
             };

@@ -18,31 +18,11 @@ import picocli.CommandLine;
 
 /// `systole status`: shows whether the VMs are protected, and what runs where.
 public final class StatusCommand extends ClusterCommand {
-    /// Options of `crm_mon` that people type out of habit. They are accepted and ignored.
-    private static final String[] OF_CRM_MON = {
-        "-1",
-        "--one-shot",
-        "-r",
-        "--inactive",
-        "-n",
-        "--group-by-node",
-        "-A",
-        "--show-node-attributes",
-        "-f",
-        "--failcounts",
-        "-R",
-        "--show-detail",
-        "-b",
-        "--brief"
-    };
-
     /// How often `--watch` refreshes if the CIB is unchanged, because a migration's progress is not in the CIB.
     private static final Duration REFRESH = Duration.ofSeconds(5);
 
     private final Flag watch =
             options.named("-w", "--watch").flag("Keep running, and show each change.");
-    private final Values<Boolean> ofCrmMon =
-            options.named(OF_CRM_MON).hidden().flags("Options of crm_mon, which are ignored.");
     private final OutputFormat.Choice layout = OutputFormat.option(options);
 
     public StatusCommand(ClusterAccess access) {
@@ -58,9 +38,6 @@ public final class StatusCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        if (!ofCrmMon.given().isEmpty())
-            err().println(
-                            "Here, the options of crm_mon are not needed: `status` shows all that runs and all that does not, and `status --watch` keeps updating.");
         if (!watch.isGiven())
             return QueryOutput.print(this, new Query.Status(), layout, DisplayOptions.defaults());
         watch(connect());

@@ -198,12 +198,6 @@ class ClusterCommandsTest extends SimulatedCommands {
     }
 
     @Test
-    void theOptionsOfPacemakersToolAreAcceptedWithAnExplanation() {
-        assertEquals(0, type("status -1 -r"));
-        assertTrue(err.contains("the options of crm_mon are not needed"), err);
-    }
-
-    @Test
     void programsGetAPlanAsATimetable() {
         assertEquals(10, type("drain xen2 --plan -o json"));
         assertReported("\"vm\": \"domU2\"");

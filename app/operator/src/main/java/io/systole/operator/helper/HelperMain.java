@@ -27,7 +27,7 @@ import java.nio.file.Path;
 /// | `save-state` | copies the state files for the definition on the standard input |
 /// | `reset-state tpm\|nvram` | gives up that saved state of the definition on the standard input |
 /// | `try-directory DIR` | checks that state files can be saved there, and prints who owns them |
-/// | `try-hook`, `install-hook`, `upgrade-hook` | tries, installs or replaces libvirt's hook |
+/// | `try-hook`, `install-hook` | tries or installs libvirt's hook |
 /// | `domain-name FILE` | prints the name by which the agents know the domain of a definition |
 public final class HelperMain {
     private static final int USAGE = 64;
@@ -59,14 +59,13 @@ public final class HelperMain {
                                 state().tryDirectory(Path.of(argument).toAbsolutePath()));
                 case "try-hook" -> state().tryHook();
                 case "install-hook" -> state().installHook();
-                case "upgrade-hook" -> state().upgradeHook();
                 case "domain-name" ->
                         System.out.println(
                                 Definition.domainName(
                                         new String(Files.readAllBytes(Path.of(argument)), UTF_8)));
                 default -> {
                     System.err.println(
-                            "usage: helper serve | check ACTION [ARGUMENT] | hook EVENT | save-state | reset-state tpm|nvram | try-directory DIR | try-hook | install-hook | upgrade-hook | domain-name FILE");
+                            "usage: helper serve | check ACTION [ARGUMENT] | hook EVENT | save-state | reset-state tpm|nvram | try-directory DIR | try-hook | install-hook | domain-name FILE");
                     System.exit(USAGE);
                 }
             }

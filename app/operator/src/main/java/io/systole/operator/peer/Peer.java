@@ -7,8 +7,7 @@ import java.util.Optional;
 ///
 /// @param address     `HOST:PORT`
 /// @param fingerprint the fingerprint of its certificate
-/// @param secret      present only for a daemon of an earlier version, which publishes a secret and accepts no [PeerProof]
-public record Peer(String address, String fingerprint, Optional<String> secret) {
+public record Peer(String address, String fingerprint) {
     /// The user name with which one daemon signs in at another. No host has an account of this name.
     public static final String USER = Authenticator.DAEMON;
 }

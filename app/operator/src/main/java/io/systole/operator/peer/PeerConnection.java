@@ -44,9 +44,7 @@ public final class PeerConnection {
         return connection.getInputStream();
     }
 
-    /// Returns a [PeerProof], or the secret that a daemon of an earlier version publishes instead.
     private static String password(Identity self, Peer peer) throws IOException {
-        if (peer.secret().isPresent()) return peer.secret().get();
         try {
             return PeerProof.make(self.certificate(), peer.fingerprint(), Instant.now());
         } catch (GeneralSecurityException unusable) {

@@ -31,8 +31,7 @@ public final class Peers {
                 TYPE,
                 new Peer(
                         self.address().orElse(UNREACHABLE),
-                        self.certificate().fingerprint(),
-                        /* secret= */ Optional.empty()));
+                        self.certificate().fingerprint()));
     }
 
     /// Returns the reachable daemons of the other hosts.
@@ -55,11 +54,9 @@ public final class Peers {
     /// Parses an announcement. Returns empty for an unknown format, which another version may have written.
     private static Optional<Peer> read(NodeName host, String text) {
         String[] words = text.split(" ", -1);
-        if (words.length != 2 && words.length != 3) return Optional.empty();
+        if (words.length != 2) return Optional.empty();
         // A daemon may publish only `:PORT`, and is then reached by the name of its host.
         String address = words[0].startsWith(":") ? host + words[0] : words[0];
-        // Only a daemon of an earlier version publishes a third word, its secret.
-        Optional<String> secret = words.length == 3 ? Optional.of(words[2]) : Optional.empty();
-        return Optional.of(new Peer(address, words[1], secret));
+        return Optional.of(new Peer(address, words[1]));
     }
 }

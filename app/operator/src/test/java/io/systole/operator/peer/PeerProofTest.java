@@ -70,12 +70,12 @@ class PeerProofTest {
     }
 
     @Test
-    void aDaemonOfAnEarlierVersionIsAskedWithItsSecretAndOneWithoutAnAddressIsNotAsked()
+    void aDaemonWithAPortIsAskedByItsHostsNameAndOneWithoutAnAddressIsNotAsked()
             throws Exception {
         var here = new NodeName("xen1");
         assertEquals(
-                Map.of(new NodeName("xen2"), new Peer("xen2:7410", "AB:CD", Optional.of("0123"))),
-                peers(":7410 AB:CD 0123").others(here));
+                Map.of(new NodeName("xen2"), new Peer("xen2:7410", "AB:CD")),
+                peers(":7410 AB:CD").others(here));
         assertEquals(Map.of(), peers("- AB:CD").others(here));
     }
 }

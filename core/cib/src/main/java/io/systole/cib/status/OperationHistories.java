@@ -137,7 +137,7 @@ public final class OperationHistories {
     }
 
     /// Returns a short checksum of the resource's histories on all nodes. It changes whenever an operation begins, has a new
-    /// result, or is erased or rewritten. Hosts of different versions compare it, so the formula must not change.
+    /// result, or is erased or rewritten. During an upgrade, hosts of two releases compare it.
     public String mark(String resource) {
         long sum = 0;
         for (String node : states.keySet())

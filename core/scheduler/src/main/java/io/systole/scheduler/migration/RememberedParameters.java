@@ -1,7 +1,6 @@
 package io.systole.scheduler.migration;
 
 import io.systole.cib.status.HistoryEntry;
-import io.systole.cib.status.ReleaseMark;
 import io.systole.model.Task;
 import io.systole.scheduler.drift.KeptChanges;
 import io.systole.scheduler.inventory.Node;
@@ -91,7 +90,7 @@ final class RememberedParameters {
                 || entry.is(Task.NOTIFY)
                 // No host remembers its parameters, and they differ by the option that throttles a
                 // guest.
-                || (entry.is(Task.MIGRATE_TO) && !hasHostOfEarlierRelease())) return false;
+                || entry.is(Task.MIGRATE_TO)) return false;
         return switch (situation
                 .digests()
                 .compare(
@@ -103,14 +102,6 @@ final class RememberedParameters {
             case RESTART, DIFFERS -> true;
             case SAME, UNKNOWN -> false;
         };
-    }
-
-    /// The commands of release 0.9 expect the deletion after a throttled migration, and would wait for it without end.
-    private boolean hasHostOfEarlierRelease() {
-        return situation.nodes().stream()
-                .filter(it -> situation.of(it).online())
-                .flatMap(it -> it.attribute(ReleaseMark.ATTRIBUTE).stream())
-                .anyMatch(ReleaseMark::isMissingIn);
     }
 
     /// Plans a *reminder*: a monitor that only passes the current parameters to the resource's host. It is needed if a

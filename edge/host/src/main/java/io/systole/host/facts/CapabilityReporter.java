@@ -3,7 +3,6 @@ package io.systole.host.facts;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.IncompatibleHosts;
 import io.systole.cib.status.MemoryReport;
-import io.systole.cib.status.ReleaseMark;
 import io.systole.control.CibStore;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.report.HostPlatform;
@@ -141,7 +140,9 @@ public final class CapabilityReporter {
                 CibValues.transientAttribute(document, host, MemoryReport.ATTRIBUTE).orElse("");
         memory.update(found.memory().format(), published, now);
         platform.update(
-                found.platform().format() + ReleaseMark.SUFFIX,
+                // Without this ending, the commands of 0.10 take the host for one of 0.9, and
+                // after a throttled migration they wait for a step that is never planned.
+                found.platform().format() + "|since 0.10",
                 CibValues.transientAttribute(document, host, HostPlatform.ATTRIBUTE).orElse(""),
                 now);
         if (comparedAt.isEmpty()

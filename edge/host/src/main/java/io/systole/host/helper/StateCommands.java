@@ -123,13 +123,6 @@ public final class StateCommands {
         hook.install();
     }
 
-    /// Replaces the hook of an earlier release. The running guests have started through that hook, so they are first
-    /// marked as started from their state copies.
-    public void upgradeHook() throws IOException {
-        keeper.trackRunningGuests();
-        hook.upgrade();
-    }
-
     private static StateCopy copy(Definition definition) throws IOException {
         return definition
                 .stateCopy()

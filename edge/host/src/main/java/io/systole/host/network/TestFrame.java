@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/// The content of an Ethernet frame by which hosts test a network. Guests see it, so it has only hashes of the names. Hosts of
-/// different versions exchange it, so the format must not change.
+/// The content of an Ethernet frame by which hosts test a network. Guests see it, so it has only hashes of the names. During an
+/// upgrade, hosts of two releases exchange it.
 ///
 /// @param sender the hash of its host's name
 /// @param nonce  of the question, which the answer repeats

@@ -44,13 +44,12 @@ public final class CheckGuestCommand {
             return switch (action) {
                 case "now" -> now(argument);
                 case "await" -> await();
-                case "attempt" -> attempt();
                 case "after-migration" ->
                         afterMigration(Instant.ofEpochSecond(Long.parseLong(argument)));
                 default -> inOperation(action, Instant.ofEpochSecond(Long.parseLong(argument)));
             };
         } catch (IOException | ToolException failure) {
-            if (action.equals("now") || action.equals("attempt")) {
+            if (action.equals("now")) {
                 out.accept(FileErrors.describe(failure));
                 return 2;
             }
@@ -97,16 +96,6 @@ public final class CheckGuestCommand {
                         .now();
         out.accept(result.hasPassed() ? "passed" : result.hasRun() ? "failed" : "not-checked");
         return print(result.output(), 0);
-    }
-
-    private int attempt() throws IOException {
-        CheckResult result =
-                prober.attempt(
-                                context.environment().getOrDefault("SYSTOLE_CHECK", ""),
-                                ServiceCheck.LIMIT,
-                                context.guest()::check)
-                        .join();
-        return print(result.output(), result.hasPassed() ? 0 : result.hasRun() ? 1 : 2);
     }
 
     /// The check of `migration-check=20`.

@@ -116,11 +116,6 @@ public final class LibvirtHook {
                 });
     }
 
-    /// Replaces the hook of an earlier release.
-    public synchronized void upgrade() throws IOException {
-        directories.exclusively("hook", this::placeAndTry);
-    }
-
     /// Makes sure that the hook exists, unless libvirt has refused it before: each trial of a forbidden hook puts the other guests
     /// at risk for a moment, so only an operator repeats it. [#absence] reports a failure.
     public void require() throws IOException {

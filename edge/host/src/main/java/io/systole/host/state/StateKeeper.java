@@ -106,11 +106,6 @@ public final class StateKeeper {
         tracked.deleteUnusedLocks();
     }
 
-    /// Declares that the running guests have started with their saved files.
-    public void trackRunningGuests() throws IOException {
-        tracked.trackAll();
-    }
-
     /// Gives up the saved `tpm` or `nvram` of a stopped guest, which gets a new one at its next start.
     public void reset(Definition domain, StateCopy copy, String name) throws IOException {
         if (!name.matches("tpm|nvram"))

@@ -25,7 +25,6 @@ import java.util.regex.Pattern;
 /// of the QEMU process. From the guest's stop until its files are saved, it says `stopped`.
 final class TrackedGuests {
     private static final String STOPPED = "stopped";
-    private static final Pattern UUID = Pattern.compile("<uuid>([\\w-]+)</uuid>");
 
     private final HelperDirectories directories;
     private final Path libvirtRunDirectory;
@@ -70,21 +69,6 @@ final class TrackedGuests {
     /// Returns whether the save after the guest's last stop has not succeeded.
     boolean isUnsaved(Definition domain) throws IOException {
         return read(mark(domain.uuid())).filter(STOPPED::equals).isPresent();
-    }
-
-    /// Tracks the running guests that have a state copy. Earlier releases restored their files without a mark.
-    void trackAll() throws IOException {
-        if (!FileErrors.exists(libvirtRunDirectory)) return;
-        try (var statusFiles = Files.newDirectoryStream(libvirtRunDirectory, "*.xml")) {
-            for (Path file : statusFiles) {
-                String status = read(file).orElse("");
-                Matcher uuid = UUID.matcher(status);
-                if (status.contains(StateCopy.NAMESPACE)
-                        && uuid.find()
-                        && !FileErrors.exists(mark(uuid.group(1))))
-                    HelperDirectories.write(mark(uuid.group(1)), "");
-            }
-        }
     }
 
     /// Runs an action while no other process runs one for this guest.

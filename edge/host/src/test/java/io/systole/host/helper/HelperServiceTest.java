@@ -381,12 +381,20 @@ class HelperServiceTest {
     @Test
     void aConnectionWithoutAnAnswerIsNeitherGoodNorBad() throws Exception {
         virsh("*kvm1*) exec sleep 60 ;; *) echo 'error: refused'; exit 1 ;;");
+        Programs usual = standIns();
+        Programs impatient =
+                (timeout, command) ->
+                        usual.run(
+                                command.toString().contains("kvm1")
+                                        ? timeout.dividedBy(30)
+                                        : timeout,
+                                command);
         assertLinesMatch(
                 List.of(
                         "ok",
                         "unreachable kvm3 error: refused",
-                        "untested kvm1 `\\w+` did not end (within 30 s|in time; this host is overloaded)"),
-                ask("connect web kvm1 kvm3").stream().sorted().toList());
+                        "untested kvm1 `\\w+` did not end (within 1 s|in time; this host is overloaded)"),
+                ask(impatient, "connect web kvm1 kvm3").stream().sorted().toList());
     }
 
     @Test

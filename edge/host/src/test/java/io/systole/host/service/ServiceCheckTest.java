@@ -442,14 +442,4 @@ class ServiceCheckTest {
         assertEquals(PASSES, call(MONITOR));
         assertEquals("", report());
     }
-
-    @Test
-    void theScriptOfAnEarlierReleaseCanStillMakeItsAttempts() throws Exception {
-        new StandIns(directory).program("agent", "exec sh \"$1\" attempt");
-        var check = Map.of("SYSTOLE_CHECK", "tcp://127.0.0.1:" + port);
-        assertEquals("1", call(check).getLast());
-        try (var _ = listen()) {
-            assertEquals("0", call(check).getLast());
-        }
-    }
 }

@@ -102,7 +102,7 @@ class LibvirtHookTest {
     void aHookFromABackupStaysUntilAVmHasNeededIt() throws IOException {
         Files.createDirectories(file.resolveSibling(""));
         Files.copy(script, file);
-        hook().upgrade();
+        hook().test();
         hook().withdraw();
         assertTrue(Files.exists(file));
         hook().require();
@@ -169,10 +169,10 @@ class LibvirtHookTest {
     }
 
     @Test
-    void anUpgradeReplacesTheLink() throws IOException {
+    void aLinkIsReplacedByAFile() throws IOException {
         Files.createDirectories(file.resolveSibling(""));
         Files.createSymbolicLink(file, script);
-        hook().upgrade();
+        hook().install();
         assertFalse(Files.isSymbolicLink(file));
         assertEquals(Optional.empty(), hook().absence());
     }

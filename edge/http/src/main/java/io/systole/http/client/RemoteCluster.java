@@ -179,22 +179,10 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     public ConfigurationHistory configurations(Instant from, Disclosure disclosure) {
-        // An older server does not report the edits.
-        record Listed(
-                String number,
-                Instant at,
-                Optional<String> by,
-                List<String> changes,
-                Optional<List<String>> edits) {
-            Change change() {
-                return new Change(number, at, by, changes, edits.orElse(changes));
-            }
-        }
-        record All(List<Listed> configurations) {}
+        record All(List<Change> configurations) {}
         All all =
                 server.get("/v1/configurations?from=" + from + "&" + query(disclosure), All.class);
-        return new ConfigurationHistory(
-                all.configurations().stream().map(Listed::change).toList(), this::configuration);
+        return new ConfigurationHistory(all.configurations(), this::configuration);
     }
 
     /// Returns the present CIB with the past configuration that this change has led to.
@@ -286,7 +274,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     // ---- Votes and the hosts' reports.
 
-    /// Returns empty for an older server, which does not report votes.
+    /// Returns empty if the votes are unknown, also because the server does not answer.
     @Override
     public Optional<Votes> votes() {
         try {
@@ -314,18 +302,6 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     private ReportAttributes reportAttributes() {
         try {
             return server.get("/v1/reports", ReportAttributes.class);
-        } catch (RemoteException failure) {
-            return failure.reason() == Reason.UNKNOWN
-                    ? loadsOfOlderServer()
-                    : ReportAttributes.unreadable(error(failure));
-        }
-    }
-
-    /// Reads the load reports from `/v1/checks`, for a server that is too old to have `/v1/reports`.
-    private ReportAttributes loadsOfOlderServer() {
-        record Checks(List<LoadReport> loads) {}
-        try {
-            return ReportAttributes.ofLoads(server.get("/v1/checks", Checks.class).loads());
         } catch (RemoteException failure) {
             return ReportAttributes.unreadable(error(failure));
         }

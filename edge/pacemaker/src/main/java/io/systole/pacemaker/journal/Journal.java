@@ -47,10 +47,6 @@ public final class Journal implements AutoCloseable {
         Files.createDirectories(directory);
         this.files = new JournalFiles(directory);
         this.kept = kept;
-        // Earlier versions of Systole let the group read the files.
-        for (Path old : files.all().values())
-            if (!Files.getPosixFilePermissions(old).equals(PRIVATE))
-                Files.setPosixFilePermissions(old, PRIVATE);
     }
 
     /// Appends an update: as a patch if that applies to the last entry of the file, or else as a whole CIB. After an

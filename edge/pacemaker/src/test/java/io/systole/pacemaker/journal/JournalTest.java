@@ -212,16 +212,13 @@ class JournalTest {
     }
 
     @Test
-    void onlyItsOwnerCanReadAJournalAlsoAnOldOne() throws IOException {
-        Path old = Files.createFile(directory.resolve("2026-01-04T12-00-00.000Z.journal"));
-        Files.setPosixFilePermissions(old, PosixFilePermissions.fromString("rw-r-----"));
+    void onlyItsOwnerCanReadAJournal() throws IOException {
         try (var journal = journal()) {
             journal.write(NOON, latest);
         }
-        for (Path file : List.of(old, directory.resolve("2026-01-05T12-00-00.000Z.journal")))
-            assertEquals(
-                    "rw-------",
-                    PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        Path file = directory.resolve("2026-01-05T12-00-00.000Z.journal");
+        assertEquals(
+                "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     }
 
     private void fill(JournalGap gap, Path otherDirectory) throws IOException {

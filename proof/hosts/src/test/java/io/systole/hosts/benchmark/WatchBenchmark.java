@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class WatchBenchmark {
     @Test
     void besideTheFormerRelease() throws IOException {
-        for (Path systole : List.of(Packages.ofCommit("8f451d5a"), Packages.systole()))
+        for (Path systole : List.of(Packages.former(), Packages.systole()))
             try (var hosts =
                     new BridgedCluster(
                             ClusterSetup.textbook("kvm1", "kvm2").withPackage(systole))) {

@@ -32,16 +32,6 @@ public final class Packages {
                 : Path.of(file);
     }
 
-    /// The Debian package of this commit, from `make-earlier-package`.
-    public static Path ofCommit(String commit) {
-        Path file = Path.of("/var/cache/systole-tests/systole-%s.deb".formatted(commit));
-        return Files.exists(file)
-                ? file
-                : abort(
-                        "there is no package of %1$s: run proof/hosts/make-earlier-package %1$s as root, in a clone with the whole history"
-                                .formatted(commit));
-    }
-
     private static Path built(String pattern, String tool) throws IOException {
         Path directory =
                 Path.of(System.getProperty("systole.home"))

@@ -31,9 +31,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(RealMachines.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PackageOnMachineIT {
-    /// Its package links the hook to a file that AppArmor does not let libvirt run.
-    private static final String WITH_LINKED_HOOK = "d72b7cfa";
-
     private static MachineCluster cluster;
     private static Machine host;
     private static ConfinedLibvirt libvirt;
@@ -63,20 +60,13 @@ class PackageOnMachineIT {
     @Test
     @Order(2)
     void aDowngradeHarmsNoGuest() {
-        host.install(Packages.ofCommit(WITH_LINKED_HOOK));
+        host.install(Packages.former());
         libvirt.assertUnharmed(foreign);
     }
 
     @Test
     @Order(3)
-    void anUpgradeRepairsAHostOnWhichNoGuestCouldStart() throws IOException {
-        Path earlier = Packages.ofCommit(WITH_LINKED_HOOK);
-        // That package takes the `pacemakerd --features` of its own systoled for a running cluster.
-        host.run("systemctl stop systoled; dpkg --remove systole");
-        host.install(earlier);
-        Command refused = libvirt.startAnotherGuest();
-        assertTrue(refused.output().contains("Hook script execution failed"), refused.output());
-
+    void anUpgradeHarmsNoGuest() throws IOException {
         host.install(Packages.systole());
         libvirt.assertUnharmed(foreign);
     }

@@ -2,7 +2,6 @@ package io.systole.random.simulation;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.MemoryReport;
-import io.systole.cib.status.ReleaseMark;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.report.HostPlatform;
 import io.systole.control.guest.facts.CompatibilityNotes;
@@ -112,7 +111,7 @@ final class Hardware {
     private void reportProcessor(NodeName host) {
         var platform =
                 HostPlatform.parse(oldHosts.contains(host) ? "features sse" : "features avx,sse");
-        publish(host, HostPlatform.ATTRIBUTE, platform.format() + ReleaseMark.SUFFIX);
+        publish(host, HostPlatform.ATTRIBUTE, platform.format());
         var guests = new TreeMap<String, GuestNeeds>();
         for (String vm : layout.machines())
             if (cluster.running().runs(vm, host) && !cluster.migrations().containsKey(vm))

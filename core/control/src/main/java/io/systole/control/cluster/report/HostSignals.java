@@ -9,7 +9,7 @@ public final class HostSignals {
     /// The version of Systole, published by each scheduler daemon that is Systole's.
     public static final ReportType<String> SCHEDULER = version("systole-scheduler");
 
-    /// The version of a running `systoled`. Those before 0.9 don't publish it.
+    /// The version of a running `systoled`.
     public static final ReportType<String> DAEMON = version("systole-version");
 
     /// A counter. Raising it on any host makes all hosts repeat their prechecks.

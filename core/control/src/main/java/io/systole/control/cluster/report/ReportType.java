@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /// A kind of report that a host publishes as the text of a private node attribute: its name, its format, and when it expires.
 ///
-/// Hosts of different versions read each other's reports, so a name or a format must never change.
+/// A cluster is upgraded host by host, so a release and its predecessor must understand each other's reports.
 ///
 /// @param parser returns nothing for a text that is malformed or empty
 /// @param maxAge after this time a report is [HostReport.Outdated]

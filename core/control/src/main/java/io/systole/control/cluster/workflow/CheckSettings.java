@@ -293,7 +293,7 @@ public record CheckSettings(
                                 .formatted(vm));
     }
 
-    /// Parses the output of the script's `now` command. The script of an earlier version prints nothing.
+    /// Parses the output of the script's `now` command.
     public static Reported<Optional<FailedCheck>> result(
             String vm, NodeName host, Instant now, String text) {
         String[] lines = (text + "\n").split("\n", 2);
@@ -312,7 +312,7 @@ public record CheckSettings(
             default ->
                     new Reported.Unknown<>(
                             text.isBlank()
-                                    ? "%s has an earlier version of Systole".formatted(host)
+                                    ? "the check on %s has printed nothing".formatted(host)
                                     : host + ": " + text.strip().replace('\n', ' '));
         };
     }

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The node attribute with a host's progress in a maintenance run: `2:working failed boot=4f9c ran=web,db`. Earlier versions of
-/// Systole ignore the words that they don't know, and drop them at the host's next step.
+/// The node attribute with a host's progress in a maintenance run: `2:working failed boot=4f9c ran=web,db`. Unknown words are
+/// ignored, and dropped at the host's next step.
 ///
 /// @param position the host's place in the sequence of the run; 0 for a host outside of it
 /// @param words    the remarks after the state, each `NAME` or `NAME=VALUE`, such as `failed` and `boot=4f9c`

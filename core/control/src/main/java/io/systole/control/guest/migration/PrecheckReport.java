@@ -62,34 +62,29 @@ public record PrecheckReport(Instant at, long request, String boot, List<Prechec
         return text.toString();
     }
 
-    /// Returns the entries of the value. Warnings are many and alike, so an entry lists all VMs with the same warning. A
-    /// host with an earlier version of Systole understands only entries with one VM, and misses those warnings. It must not
-    /// miss the other results, so each of them has its own entry.
+    /// Returns the entries of the value. Results are many and alike, so an entry lists all VMs with the same one.
     private List<String> entries() {
-        var entries = new ArrayList<String>();
-        // The VMs that have each warning.
-        var shared = new LinkedHashMap<String, List<String>>();
-        // A truncation should rather drop checksums than defects, so `Defined` is sorted last.
-        var sorted =
-                results.stream()
-                        .sorted(Comparator.comparing(PrecheckResult.Defined.class::isInstance))
-                        .toList();
-        for (PrecheckResult result : sorted)
-            switch (result) {
-                case PrecheckResult.Lacks _,
-                        PrecheckResult.Defined _,
-                        PrecheckResult.Autostarts _ ->
-                        entries.add(result.resource() + " " + PrecheckFormat.finding(result));
-                case PrecheckResult.Unreachable _,
-                        PrecheckResult.Migrated _,
-                        PrecheckResult.Unchecked _,
-                        PrecheckResult.Found _ ->
-                        shared.computeIfAbsent(
-                                        PrecheckFormat.finding(result), _ -> new ArrayList<>())
-                                .add(result.resource());
-            }
-        shared.forEach((finding, vms) -> entries.add(String.join(",", vms) + " " + finding));
-        return entries;
+        var vms = new LinkedHashMap<String, List<String>>();
+        for (PrecheckResult result :
+                results.stream().sorted(Comparator.comparingInt(PrecheckReport::rank)).toList())
+            vms.computeIfAbsent(PrecheckFormat.finding(result), _ -> new ArrayList<>())
+                    .add(result.resource());
+        return vms.entrySet().stream()
+                .map(it -> String.join(",", it.getValue()) + " " + it.getKey())
+                .toList();
+    }
+
+    /// A truncation drops warnings first, then checksums, and defects last.
+    private static int rank(PrecheckResult result) {
+        return switch (result) {
+            case PrecheckResult.Lacks _, PrecheckResult.Autostarts _ -> 0;
+            case PrecheckResult.Defined _ -> 1;
+            case PrecheckResult.Unreachable _,
+                    PrecheckResult.Migrated _,
+                    PrecheckResult.Unchecked _,
+                    PrecheckResult.Found _ ->
+                    2;
+        };
     }
 
     /// Skips entries in an unknown format, which another version may have written.

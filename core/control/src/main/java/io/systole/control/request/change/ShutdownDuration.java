@@ -51,14 +51,6 @@ final class ShutdownDuration {
         int option =
                 LenientParser.atLeast(cluster.observe().option("node-action-limit").orElse(""), 0);
         if (option > 0) cluster.hosts().forEach(it -> jobLimits.put(it.value(), option));
-        // A former release reports only its load.
-        for (HostReport<LoadReport> report : cluster.hostReports(LoadReport.TYPE))
-            report.latest()
-                    .ifPresent(it ->
-                            jobLimits.put(
-                                    it.host().value(),
-                                    new JobLimit((int) it.capacity().cores(), /* override= */ 0)
-                                            .jobs(option)));
         for (HostReport<JobLimit> report : cluster.hostReports(JobLimit.TYPE))
             report.latest().ifPresent(it -> jobLimits.put(report.host().value(), it.jobs(option)));
     }
