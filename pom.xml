@@ -53,8 +53,8 @@
     <!-- A fixed time stamp, so that the same sources make the same jars. -->
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- -Dquick builds into a folder of its own: what was compiled unchecked must not look checked to the next build. -->
-    <build.folder>target</build.folder>
+    <!-- Only -Ppackages runs the static checks. What was compiled without them has its own directory, so that it never looks checked. -->
+    <build.folder>target/quick</build.folder>
 
     <java.release>25</java.release>
 
@@ -81,12 +81,9 @@
     <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
-    <!-- One line, as the compiler wants it. Named checks are errors or are off; all others stay as Error Prone ships them. -->
-    <errorprone.checks>-XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF</errorprone.checks>
-
-    <!-- What takes minutes is left to the whole build, -Ppackages: see there. -->
-    <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
-    <systole.thorough>false</systole.thorough>
+    <!-- The tiers: `mvn test` leaves out the tests with these tags, -Ppackages fewer, and -Pfull none. See CONTRIBUTING.md. -->
+    <tests.full>full | (hosts &amp; !wave)</tests.full>
+    <excludedGroups>ci | ${tests.full}</excludedGroups>
     <systole.random.documents>500</systole.random.documents>
     <systole.simulation.transitions>1000</systole.simulation.transitions>
 
@@ -325,6 +322,13 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
+          <configuration>
+            <filesets>
+              <fileset>
+                <directory>target</directory>
+              </fileset>
+            </filesets>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -362,7 +366,6 @@
               <systole.home>${maven.multiModuleProjectDirectory}</systole.home>
               <!-- -Drewrite=true lets scenario tests write what they got over what they expected. -->
               <systole.rewrite>${rewrite}</systole.rewrite>
-              <systole.thorough>${systole.thorough}</systole.thorough>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -380,7 +383,6 @@
             <systemPropertyVariables>
               <systole.home>${maven.multiModuleProjectDirectory}</systole.home>
               <systole.rewrite>${rewrite}</systole.rewrite>
-              <systole.thorough>${systole.thorough}</systole.thorough>
             </systemPropertyVariables>
           </configuration>
           <executions>
@@ -516,15 +518,21 @@
   </build>
 
   <profiles>
-    <!-- Error Prone and NullAway run with every compilation, unless -Dquick asks for the inner loop.
-         The compiler runs inside Maven: .mvn/jvm.config opens its packages to them. -->
+    <!-- What CI runs: the static checks, the Debian package and the RPM in app/packages/target, and more tests.
+         The compiler runs inside Maven: .mvn/jvm.config opens its packages to Error Prone and NullAway. -->
     <profile>
-      <id>static-checks</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
+      <id>packages</id>
+      <properties>
+        <build.folder>target</build.folder>
+        <excludedGroups>${tests.full}</excludedGroups>
+        <!-- One line, as the compiler wants it. Named checks are errors or are off; all others stay as Error Prone ships them. -->
+        <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF</errorprone>
+      </properties>
+      <modules>
+        <module>app/packages</module>
+        <!-- Last, because it reports on all others. -->
+        <module>proof/summary</module>
+      </modules>
       <build>
         <pluginManagement>
           <plugins>
@@ -536,7 +544,7 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne ${errorprone.checks} ${errorprone.warnings}</arg>
+                  <arg>${errorprone}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -557,6 +565,17 @@
       </build>
     </profile>
 
+    <!-- With -Ppackages: all tests but those of a release, and larger random samples. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <excludedGroups/>
+        <systole.random.documents>2500</systole.random.documents>
+        <systole.simulation.transitions>4000</systole.simulation.transitions>
+      </properties>
+    </profile>
+
+    <!-- With -Ppackages: builds the packages without the static checks. -->
     <profile>
       <id>quick</id>
       <activation>
@@ -566,10 +585,24 @@
       </activation>
       <properties>
         <build.folder>target/quick</build.folder>
+        <errorprone/>
       </properties>
     </profile>
 
-    <!-- -Dit.test=NAME runs only these integration tests, without the unit tests of the modules that they need. -->
+    <!-- -Dtest=NAME runs these tests, whatever their tier. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+
+    <!-- -Dit.test=NAME runs only these integration tests, whatever their tier, and without the unit tests of the modules that they need. -->
     <profile>
       <id>named-integration-tests</id>
       <activation>
@@ -577,6 +610,9 @@
           <name>it.test</name>
         </property>
       </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -590,22 +626,6 @@
           </plugins>
         </pluginManagement>
       </build>
-    </profile>
-
-    <!-- The whole build: the Debian package and the RPM, in app/packages/target, and all checks that they must pass. -->
-    <profile>
-      <id>packages</id>
-      <properties>
-        <errorprone.warnings/>
-        <systole.thorough>true</systole.thorough>
-        <systole.random.documents>2500</systole.random.documents>
-        <systole.simulation.transitions>4000</systole.simulation.transitions>
-      </properties>
-      <modules>
-        <module>app/packages</module>
-        <!-- Last, because it reports on all others. -->
-        <module>proof/summary</module>
-      </modules>
     </profile>
   </profiles>
 </project>

@@ -75,9 +75,7 @@ class CommandReferenceTest {
     private static Stream<CommandSpec> below(CommandLine line) {
         return line.getSubcommands().values().stream()
                 .distinct()
-                .filter(it ->
-                        !it.getCommandName().equals("help")
-                                && !it.getCommandSpec().usageMessage().hidden())
+                .filter(it -> !it.getCommandName().equals("help"))
                 .flatMap(it -> Stream.concat(Stream.of(it.getCommandSpec()), below(it)));
     }
 
@@ -87,7 +85,7 @@ class CommandReferenceTest {
     }
 
     private static Stream<OptionSpec> options(CommandSpec command) {
-        return command.options().stream().filter(it -> !it.usageHelp() && !it.hidden());
+        return command.options().stream().filter(it -> !it.usageHelp());
     }
 
     private static Stream<String> exitCodes(CommandSpec command) {

@@ -9,38 +9,44 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What earlier releases have offered or written, and users may rely on. The files only grow: see docs/reference/exchange.md.
+/// What users may rely on: one snapshot of the interface, and samples of the data that earlier commits have stored.
 public final class Promised {
     /// What a script gets of a command.
     public record Answer(int exitCode, String output) {}
 
-    /// It has a directory for each release, named after the commit.
     private static final Path DIRECTORY =
             Path.of(System.getProperty("systole.home"), "app/cli/src/test/resources/promised");
 
     private Promised() {}
 
-    /// The files of this name, of each release that has one.
-    public static List<Path> files(String name) throws IOException {
-        try (Stream<Path> releases = Files.list(DIRECTORY)) {
-            return releases.map(it -> it.resolve(name)).filter(Files::exists).sorted().toList();
+    /// The stored samples of this name. They are in a directory for each commit that has written one.
+    public static List<Path> samples(String name) throws IOException {
+        try (Stream<Path> commits = Files.list(DIRECTORY.resolve("stored"))) {
+            return commits.map(it -> it.resolve(name)).filter(Files::exists).sorted().toList();
         }
     }
 
-    public static Path file(String release, String name) {
-        return DIRECTORY.resolve(release).resolve(name);
+    public static Path sample(String commit, String name) {
+        return DIRECTORY.resolve("stored").resolve(commit).resolve(name);
     }
 
-    /// The lines of these files.
+    /// The text of this part of the interface.
+    public static String text(String name) throws IOException {
+        return Files.readString(DIRECTORY.resolve("interface").resolve(name));
+    }
+
     public static List<String> lines(String name) throws IOException {
-        var lines = new ArrayList<String>();
-        for (Path file : files(name)) lines.addAll(Files.readAllLines(file));
-        return lines;
+        return text(name).lines().toList();
+    }
+
+    /// With `-Drewrite`, makes these lines the promise. Call it after [#assertKept], so that no promise is lost unnoticed.
+    public static void renew(String name, List<String> lines) throws IOException {
+        if (Boolean.getBoolean("systole.rewrite"))
+            Files.write(DIRECTORY.resolve("interface").resolve(name), lines);
     }
 
     /// Splits each line `subject: a, b` into `subject: a` and `subject: b`.

@@ -1,8 +1,6 @@
 package io.systole.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.command.PolicyConverter;
 import io.systole.model.Policy;
@@ -18,7 +16,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// What could be typed once can still be typed.
+/// Each promised command, option and exit code still exists.
 @Isolated("replaces the standard streams")
 class PromisedCommandsTest {
     /// This many arguments stand for any number.
@@ -32,9 +30,10 @@ class PromisedCommandsTest {
 
     @Test
     void commandsKeepTheirOptionsArgumentsAndExitCodes() throws IOException {
+        List<String> offered = describe("systole", Main.commandLine());
         Promised.assertKept(
-                Promised.oneByOne(Promised.lines("commands.txt")),
-                Promised.oneByOne(describe("systole", Main.commandLine())));
+                Promised.oneByOne(Promised.lines("commands.txt")), Promised.oneByOne(offered));
+        Promised.renew("commands.txt", offered);
     }
 
     @Test

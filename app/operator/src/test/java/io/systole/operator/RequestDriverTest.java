@@ -26,9 +26,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A daemon on each host of a simulated cluster.
+@Tag("ci")
 class RequestDriverTest {
     private final SimulatedCluster cluster =
             new SimulatedCluster(founding(), SimulatedCluster.Setup.usual(1));

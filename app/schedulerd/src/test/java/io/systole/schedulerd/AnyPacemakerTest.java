@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What the daemon does so that it serves each release of Pacemaker, however that is configured.
+@Tag("ci")
 class AnyPacemakerTest extends RunningDaemon {
     private static final String STOCK = "<transition_graph by=\"stock\"/>";
 

@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Reads the documents of Pacemaker's regression suites, if they are next to the project.
+@Tag("ci")
 class CorpusTest {
     private static List<Path> documents(String suite) throws IOException {
         Path directory =

@@ -8,8 +8,10 @@ import io.systole.cib.validation.CibValidator;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import java.io.Reader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class LargeDocumentTest {
     /// Generates a document with the given number of virtual machines, without keeping its text in memory.
     private static final class Machines extends Reader {

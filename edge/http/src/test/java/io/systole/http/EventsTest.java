@@ -21,10 +21,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 class EventsTest {
     private static final List<NodeName> HOSTS =
             List.of(new NodeName("kvm1"), new NodeName("kvm2"), new NodeName("kvm3"));

@@ -18,10 +18,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random requests, made from the description of the API. `-Dsystole.seed=N` repeats those of a failure, `-Dsystole.requests=N` makes
 /// more.
+@Tag("ci")
 class FuzzTest {
     private static final long SEED = Long.getLong("systole.seed", System.nanoTime());
     private static final int REQUESTS = Integer.getInteger("systole.requests", 300);

@@ -30,9 +30,11 @@ import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@Tag("ci")
 class RemoteClusterTest {
     private static RemoteServer server(TestServer server, String user, Predicate<String> isKnown) {
         return new RemoteServer(

@@ -14,9 +14,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The routes behind the web UI's buttons for one VM.
+@Tag("ci")
 class ResourceApiTest {
     private final TestServer server = TestServer.open();
 

@@ -11,9 +11,11 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Requests that are wrong in one way or another, byte by byte: a client that knows HTTP would not send all of them.
+@Tag("ci")
 class StrangersTest {
     private static final String HEADERS = "\r\nHost: localhost\r\nConnection: close\r\n";
     private static final String JSON = "Content-Type: application/json\r\n";

@@ -14,10 +14,12 @@ import io.systole.model.NodeName;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
+@Tag("ci")
 class UnknownsTest {
     private static RemoteCluster connect(TestServer server) {
         return RemoteCluster.connect(

@@ -1,6 +1,5 @@
 package io.systole.simulated;
 
-import io.systole.control.cluster.report.JobLimit;
 import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
@@ -14,7 +13,9 @@ import io.systole.control.cluster.quorum.Votes;
 import io.systole.control.cluster.report.DaemonReports;
 import io.systole.control.cluster.report.FenceAction;
 import io.systole.control.cluster.report.HostPrechecks;
+import io.systole.control.cluster.report.JobLimit;
 import io.systole.control.cluster.report.LeftoverDomain;
+import io.systole.control.cluster.report.LoadReport;
 import io.systole.control.cluster.report.MigrationProgress;
 import io.systole.control.cluster.report.PastFencing;
 import io.systole.control.cluster.report.ReportAttributes;

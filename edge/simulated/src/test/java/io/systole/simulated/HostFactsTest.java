@@ -41,12 +41,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the hosts report reaches the scheduler. `db` runs on n1, the DC, and prefers n2 to n3. `web` runs on n3, after it. Both need the
 /// cloned `disks`.
+@Tag("ci")
 class HostFactsTest {
     private static final NodeName N1 = new NodeName("n1");
     private static final NodeName N2 = new NodeName("n2");

@@ -18,11 +18,13 @@ import io.systole.scheduler.observe.PrimitiveState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// `db` has `on-change=keep`, and `web` depends on it.
+@Tag("ci")
 class KeptChangeTest {
     private static final String XML =
 """

@@ -34,9 +34,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `big` migrates from n1, the DC, to n2, which takes ten minutes unless a test says otherwise. `small` runs on n3.
+@Tag("ci")
 class SupervisedMigrationTest {
     private static final NodeName N1 = new NodeName("n1");
     private static final NodeName N2 = new NodeName("n2");

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.RealHosts;
+import io.systole.hosts.cluster.Wave;
 import io.systole.hosts.machine.Host;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /// The next coordinator does not know of the migration. No guest whose host is up may be interrupted.
 @RealHosts
 @Order(RealHosts.LONG)
+@Wave
 class CoordinatorLossIT {
     private static final Duration SHORT = Duration.ofSeconds(10);
 

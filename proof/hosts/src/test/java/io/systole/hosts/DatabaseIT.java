@@ -13,6 +13,7 @@ import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.Slow;
 import io.systole.hosts.cluster.Software;
+import io.systole.hosts.cluster.Wave;
 import io.systole.hosts.database.BridgedCluster;
 import io.systole.hosts.database.DatabaseClient;
 import io.systole.hosts.database.DatabaseGuest;
@@ -140,6 +141,7 @@ class DatabaseIT {
         assertEquals(List.of(), client.lostRows());
     }
 
+    @Wave
     @Test
     @Order(1)
     void theStoryOfTheReadmeRunsAsItIsPrintedOverOneConnection() throws Exception {

@@ -16,6 +16,7 @@ import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.Recorder;
 import io.systole.hosts.cluster.ServiceWatch;
+import io.systole.hosts.cluster.Wave;
 import io.systole.hosts.machine.Host;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @RealHosts({GUESTS, LIBVIRT, DPKG})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(RealHosts.LONG)
+@Wave
 class FailedMigrationIT {
     private static final List<String> VMS = List.of("vm1", "vm2", "big");
 

@@ -9,6 +9,7 @@ import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.Operation;
 import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
+import io.systole.hosts.cluster.Wave;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /// What Systole was made for, with the installed package: hosts over cloned storage are drained, and one VM depends on another.
 @RealHosts
 @Order(RealHosts.LONG)
+@Wave
 class FoundingMaintenanceIT {
     private static final List<String> GUESTS = List.of("vm1", "vm2");
 

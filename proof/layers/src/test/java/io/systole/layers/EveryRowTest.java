@@ -15,11 +15,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks that every row of every table is enforced. Classes are generated in which each package uses each other one, and the
 /// rules must find exactly the uses that no row allows.
+@Tag("ci")
 class EveryRowTest {
 
     private static final String ROOT = "everyrow";

@@ -12,10 +12,12 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Keeps the code outside the drivers from asking for a guest's hypervisor. It should ask for a `GuestCapability`, or call a method
 /// of `GuestKind` or `Definition.Kind`. A place is a method or a constant, so the lists have `Class.member`.
+@Tag("ci")
 class HypervisorKindTest {
     private static final int MOST = 12;
 

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that each rule finds the class of `wronghouse` that breaks it, and no others.
+@Tag("ci")
 class ViolationsTest {
 
     private static final String ROOT = "io.systole.layers.wronghouse";

@@ -17,9 +17,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The page's scripts say in comments which types they take and return. The compiler checks that it is true.
+@Tag("ci")
 class TypesTest {
     /// What the page uses of lit-html, with types. lit-html itself has none that the compiler reads.
     private static final List<String> LIBRARY =

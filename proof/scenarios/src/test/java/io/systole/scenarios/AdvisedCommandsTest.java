@@ -16,16 +16,13 @@ import java.nio.file.Path;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Gives one advised command of each kind to the shell, with pcs, crmsh and Pacemaker's tools on a saved document. The tool
 /// has to accept it, and the document that it leaves has to bring about what was promised.
-@EnabledIfSystemProperty(
-        named = "systole.thorough",
-        matches = "true",
-        disabledReason = "it takes a minute: -Dsystole.thorough or -Ppackages runs it")
+@Tag("ci")
 class AdvisedCommandsTest {
     /// A clean-up needs a running cluster, so a stand-in for `crm_resource` tells what pcs and crmsh ask of it.
     private static final String PCS_WITH_TOOLS_HERE =

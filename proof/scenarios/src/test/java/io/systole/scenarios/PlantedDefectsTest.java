@@ -16,15 +16,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Makes the mistakes of `planted-defects.txt` in copies of the scheduler's files, one at a time. A scenario has to notice each.
-@EnabledIfSystemProperty(
-        named = "systole.thorough",
-        matches = "true",
-        disabledReason = "it takes a minute: -Dsystole.thorough or -Ppackages runs it")
+@Tag("full")
 class PlantedDefectsTest {
     private record Defect(String effect, String file, String code, String mistake) {
         static Defect read(String paragraph) {

@@ -34,10 +34,12 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The scheduler daemon, `systoled` and the root helper do not grow after their first month. `-Dmonths=12` makes it a year.
+@Tag("full")
 class SoakIT {
     private static final int MONTHS = Integer.getInteger("months", 2);
 

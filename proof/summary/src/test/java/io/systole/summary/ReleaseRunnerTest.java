@@ -61,11 +61,24 @@ class ReleaseRunnerTest {
     }
 
     @Test
-    void aNewCommitNeedsAllStepsAgain() throws IOException {
+    void aChangeOfAnyFileButMarkdownNeedsAllStepsAgain() throws IOException {
         release(0, "");
+        for (String change : List.of("touch a.md.sh", "echo 1 >a.md.sh", "chmod +x a.md.sh")) {
+            shell(0, change + " && " + COMMIT);
+            assertShown(1, "a +\\(passed\\)");
+            assertEquals("abc", release(0, ""));
+        }
+    }
+
+    @Test
+    void aChangeOfMarkdownNeedsOnlyTheBuildAgain() throws IOException {
+        shell(0, "printf '\\nbuild true\\n' >>.ci/release-steps && " + COMMIT);
+        release(0, "");
+        shell(0, "mkdir docs && echo passed >'docs/the évidence.md' && " + COMMIT);
+        assertShown(1, "a +passed");
+        assertEquals("build", release(0, ""));
         shell(0, COMMIT);
-        assertShown(1, "a +\\(passed\\)");
-        assertEquals("abc", release(0, ""));
+        assertEquals("", release(0, ""));
     }
 
     @Test

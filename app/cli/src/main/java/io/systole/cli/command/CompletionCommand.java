@@ -6,7 +6,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /// `systole completion`: prints a completion script for bash and zsh, generated from the parent command.
 public final class CompletionCommand extends Command {

@@ -56,12 +56,11 @@ public final class ManPages extends Command {
         page.append(".SH OPTIONS\n");
         spec.positionalParameters().forEach(it -> entry(page, it.paramLabel(), it));
         for (OptionSpec option : spec.options())
-            if (!option.hidden())
-                entry(
-                        page,
-                        String.join(", ", option.names())
-                                + (option.arity().max() > 0 ? " " + option.paramLabel() : ""),
-                        option);
+            entry(
+                    page,
+                    String.join(", ", option.names())
+                            + (option.arity().max() > 0 ? " " + option.paramLabel() : ""),
+                    option);
         if (!line.getSubcommands().isEmpty()) page.append(".SH COMMANDS\n");
         line.getSubcommands()
                 .forEach((below, it) -> {

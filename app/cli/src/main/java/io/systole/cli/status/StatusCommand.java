@@ -6,7 +6,6 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Flag;
-import io.systole.cli.command.Options.Values;
 import io.systole.cli.command.OutputFormat;
 import io.systole.cli.command.Terminal;
 import io.systole.cli.render.Screen;

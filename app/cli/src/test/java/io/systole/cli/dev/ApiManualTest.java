@@ -18,10 +18,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The pages on the API and the metrics tell what is served.
+@Tag("ci")
 class ApiManualTest {
     private static final Path DOCS = Path.of(System.getProperty("systole.home"), "docs");
 

@@ -23,9 +23,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Three hosts of 16 cores. `a`, `b` and `c` run on h1, and nothing runs on the others.
+@Tag("ci")
 class BalanceTest {
     private static String cib(String resources, String constraints) {
         return """

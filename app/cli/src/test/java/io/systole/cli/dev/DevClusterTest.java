@@ -21,9 +21,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The founding scenario, with all that can go wrong on the way.
+@Tag("ci")
 class DevClusterTest {
     private static final NodeName XEN1 = new NodeName("xen1");
     private static final NodeName XEN2 = new NodeName("xen2");

@@ -11,8 +11,10 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class DevServerTest {
     private static String firstConfiguration(String url) {
         var server = new RemoteServer(URI.create(url), Optional.empty(), _ -> false);

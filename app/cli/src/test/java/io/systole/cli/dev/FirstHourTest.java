@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.Output;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// The mistakes that a new user makes in the office example, and the answers to them.
 @Isolated("replaces the standard streams")
+@Tag("ci")
 class FirstHourTest {
     private String output = "";
 

@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -36,6 +37,7 @@ import picocli.CommandLine;
 
 /// `status`, `doctor`, `audit` and the metrics give one verdict.
 @Isolated("replaces the standard streams")
+@Tag("ci")
 class OneVerdictTest {
     private static final Path REPORTS =
             Path.of(System.getProperty("systole.home", "../.."))

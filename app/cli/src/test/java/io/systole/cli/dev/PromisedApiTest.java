@@ -3,12 +3,10 @@ package io.systole.cli.dev;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cli.Promised;
+import io.systole.http.json.Json;
 import io.systole.http.json.JsonReader;
 import io.systole.http.json.MalformedJson;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,20 +14,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// A client that was written for an earlier `openapi.json` still works. Names of schemas are no promise.
+/// A client that was written for the promised `openapi.json` still works. Names of schemas are no promise.
 class PromisedApiTest {
-    static List<Path> descriptions() throws IOException {
-        return Promised.files("openapi.json");
-    }
-
-    @ParameterizedTest
-    @MethodSource("descriptions")
-    void routesAndEventsKeepTheirParametersAndFields(Path description) throws Exception {
-        var promised = new Offers(Files.readString(description));
-        var offered = new Offers(served("/v1/openapi.json"));
+    @Test
+    void routesAndEventsKeepTheirParametersAndFields() throws Exception {
+        String description = served("/v1/openapi.json");
+        var promised = new Offers(Promised.text("openapi.json"));
+        var offered = new Offers(description);
         Promised.assertKept(promised.all, offered.all);
         // Of a request that was possible before, nothing more is demanded.
         Promised.assertKept(
@@ -37,11 +29,14 @@ class PromisedApiTest {
                         .filter(demand -> promised.all.contains(demand.split(" needs ")[0]))
                         .toList(),
                 promised.demands);
+        Promised.renew("openapi.json", List.of(Json.line(JsonReader.read(description))));
     }
 
     @Test
     void metricsKeepTheirNamesTypesAndLabels() throws Exception {
-        Promised.assertKept(Promised.lines("metrics.txt"), metrics());
+        List<String> offered = metrics();
+        Promised.assertKept(Promised.lines("metrics.txt"), offered);
+        Promised.renew("metrics.txt", offered);
     }
 
     /// The types, and the series without their values.

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -26,6 +27,7 @@ import picocli.CommandLine;
 
 /// Clusters that people reported, run on simulated hosts.
 @Isolated("replaces the standard streams")
+@Tag("ci")
 class ReportedClustersTest {
     private static final Path REPORTS =
             Path.of(System.getProperty("systole.home", "../.."))

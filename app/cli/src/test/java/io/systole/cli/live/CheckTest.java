@@ -29,11 +29,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// domU1 is a database, and domU2 depends on it.
+@Tag("ci")
 class CheckTest extends SimulatedCommands {
     private static final String UNHEALTHY =
             "domU1 is unhealthy: its check has failed after its migration to xen2 (tcp://db:3306: Connection refused)";

@@ -21,11 +21,13 @@ import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// `systole depend` and `systole separate`.
+@Tag("ci")
 class DependCommandTest extends TextbookCommands {
     private static Element xml(String text) {
         return ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "test"))

@@ -23,11 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Commands that are typed while domU2 migrates from xen1 to xen2 neither announce an outage nor cause one.
+@Tag("ci")
 class DuringMigrationTest extends SimulatedCommands {
     private static final List<String> CHANGES =
             List.of(

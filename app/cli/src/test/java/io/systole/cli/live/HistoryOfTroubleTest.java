@@ -31,10 +31,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What the history says of a bad night in the office, from the journal and from a server alike.
+@Tag("ci")
 class HistoryOfTroubleTest extends SimulatedCommands {
     @TempDir private Path directory;
     private final List<JournalEntry> entries = new ArrayList<>();

@@ -10,9 +10,11 @@ import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.workflow.MaintenanceRun;
 import io.systole.control.cluster.workflow.MaintenanceRun.State;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What a maintenance run plans, what it asks about, and what commands report meanwhile.
+@Tag("ci")
 class MaintenanceRunTest extends TextbookCommands {
     @Test
     void thePlanCountsWhatAnEarlierHostHandsToALaterOne() {

@@ -12,7 +12,6 @@ import io.systole.pacemaker.journal.Journal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,14 +24,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /// A script gets the exit codes and JSON fields that it got before, and its commands write the same into the configuration.
 /// `answers.txt` has commands that are typed one after the other. `FAULT` is no command, but an event in the cluster.
 @Isolated("replaces the standard streams")
+@Tag("ci")
 class PromisedAnswersTest extends SimulatedCommands {
     /// In a command, NUMBER is the first number that the one before it has told.
     private static final Pattern NUMBER = Pattern.compile("\"number\": \"([^\"]+)\"");
@@ -59,27 +59,29 @@ class PromisedAnswersTest extends SimulatedCommands {
     private final FakeHosts hosts = new FakeHosts(cluster.running()::runs, () -> {});
     private boolean reachesHosts;
 
-    static List<Path> scripts() throws IOException {
-        return Promised.files("answers.txt");
-    }
-
-    @ParameterizedTest
-    @MethodSource("scripts")
-    void commandsKeepTheirExitCodesFieldsAndChanges(Path script) throws Exception {
+    @Test
+    void commandsKeepTheirExitCodesFieldsAndChanges() throws Exception {
         var promised = new ArrayList<String>();
         var offered = new LinkedHashSet<String>();
+        var renewed = new ArrayList<String>();
         try (var journal = new Journal(directory, Journal.DEFAULT_RETENTION)) {
             writeTo(journal);
-            for (String paragraph : Files.readString(script).split("\n\n")) {
+            for (String paragraph : Promised.text("answers.txt").split("\n\n")) {
                 String command = paragraph.lines().findFirst().orElseThrow();
                 paragraph
                         .lines()
                         .skip(1)
                         .forEach(fact -> promised.add(command + ": " + fact.strip()));
-                facts(command).forEach(fact -> offered.add(command + ": " + fact));
+                if (!renewed.isEmpty()) renewed.add("");
+                renewed.add(command);
+                for (String fact : facts(command)) {
+                    offered.add(command + ": " + fact);
+                    renewed.add("  " + fact);
+                }
             }
         }
         Promised.assertKept(promised, offered);
+        Promised.renew("answers.txt", renewed);
     }
 
     void writeTo(Journal journal) {

@@ -50,7 +50,7 @@ class PromisedRecordsTest extends SimulatedCommands {
     private static final Instant AT = Instant.ofEpochSecond(1798171200);
 
     static List<Path> journals() throws IOException {
-        return Promised.files("journal");
+        return Promised.samples("journal");
     }
 
     @ParameterizedTest
@@ -274,7 +274,7 @@ class PromisedRecordsTest extends SimulatedCommands {
 
     /// Starts the cluster with the last document in the journal of a release.
     private void continueFrom(String release) throws IOException {
-        var journal = new JournalReader(Promised.file(release, "journal"));
+        var journal = new JournalReader(Promised.sample(release, "journal"));
         Element last = journal.at(AFTERWARDS).orElseThrow().update().document();
         cluster = started(_ -> last);
     }

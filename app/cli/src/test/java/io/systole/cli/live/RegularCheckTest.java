@@ -28,12 +28,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// domU1 is a database with a regular check, and domU2 depends on it.
+@Tag("ci")
 class RegularCheckTest extends SimulatedCommands {
     private static final String DB = "domU1";
     private static final String APP = "domU2";

@@ -23,9 +23,11 @@ import io.systole.simulated.SimulatedCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What `status`, `doctor` and their like say of a cluster in trouble is so.
+@Tag("ci")
 class TrueStatusTest extends TextbookCommands {
     private void fail(String resource, Task task) {
         faults =

@@ -102,6 +102,7 @@ class PromisedNamesTest {
         Promised.assertKept(
                 Promised.oneByOne(Promised.lines("types.txt")),
                 new HashSet<>(Promised.oneByOne(describe())));
+        Promised.renew("types.txt", describe());
     }
 
     /// This finds a name that is gone from all sources. What a name does is left to the scenarios and to `answers.txt`.

@@ -30,9 +30,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What programs read is what `docs/reference/simulate-json.md` says.
+@Tag("ci")
 class ReportJsonTest {
     private static final Instant NOW = Instant.parse("2026-07-01T12:00:00Z");
 

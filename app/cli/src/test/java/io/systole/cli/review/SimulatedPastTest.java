@@ -22,10 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A simulated cluster knows what really ran. `-Dsystole.pasts=N` tries more seeds.
+@Tag("ci")
 class SimulatedPastTest {
     private static final int EVENTS = 16;
 

@@ -10,12 +10,14 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /// Situations that people reported, rebuilt with invented names, and what the answer has to explain.
+@Tag("ci")
 class ReportedAnswersTest {
     private static final Path REPORTS =
             Path.of(System.getProperty("systole.home", "../.."))

@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// TPM state, UEFI variables and the other things that a stop may lose.
+@Tag("ci")
 class GuestStateTest {
     private static String uefi(String disk) {
         return xml("db", disk)

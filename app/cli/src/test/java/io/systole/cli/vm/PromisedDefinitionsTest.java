@@ -44,7 +44,7 @@ class PromisedDefinitionsTest {
     private static final NodeName XEN2 = new NodeName("xen2");
 
     private static String stored(String name) throws IOException {
-        return Files.readString(Promised.file("d72b7cfa", name));
+        return Files.readString(Promised.sample("d72b7cfa", name));
     }
 
     @Test

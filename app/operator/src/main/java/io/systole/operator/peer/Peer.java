@@ -1,7 +1,6 @@
 package io.systole.operator.peer;
 
 import io.systole.http.Authenticator;
-import java.util.Optional;
 
 /// The `systoled` of a host, as it has announced itself to the cluster.
 ///

@@ -29,9 +29,7 @@ public final class Peers {
     public void announce(Identity self) throws ToolException, GeneralSecurityException {
         tools.publish(
                 TYPE,
-                new Peer(
-                        self.address().orElse(UNREACHABLE),
-                        self.certificate().fingerprint()));
+                new Peer(self.address().orElse(UNREACHABLE), self.certificate().fingerprint()));
     }
 
     /// Returns the reachable daemons of the other hosts.

@@ -14,12 +14,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 class PeerProofTest {
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 
@@ -70,8 +71,7 @@ class PeerProofTest {
     }
 
     @Test
-    void aDaemonWithAPortIsAskedByItsHostsNameAndOneWithoutAnAddressIsNotAsked()
-            throws Exception {
+    void aDaemonWithAPortIsAskedByItsHostsNameAndOneWithoutAnAddressIsNotAsked() throws Exception {
         var here = new NodeName("xen1");
         assertEquals(
                 Map.of(new NodeName("xen2"), new Peer("xen2:7410", "AB:CD")),

@@ -3,7 +3,6 @@ package io.systole.host.service;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.report.CheckResult;
-import io.systole.control.cluster.workflow.ServiceCheck;
 import io.systole.host.check.GuestAgent;
 import io.systole.host.check.ServiceProber;
 import io.systole.host.files.FileErrors;

@@ -3,7 +3,6 @@ package io.systole.host.state;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.control.guest.definition.Definition;
-import io.systole.control.guest.definition.StateCopy;
 import io.systole.host.files.FileErrors;
 import io.systole.host.files.LibvirtRunDirectory;
 import io.systole.host.files.MountGuard.Access;
@@ -14,8 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Remembers, until the host reboots, the guests whose local TPM state and UEFI variables were restored from their state
 /// copy. Only the files of these *tracked* guests may replace the copy: a guest that was started without libvirt's hook may

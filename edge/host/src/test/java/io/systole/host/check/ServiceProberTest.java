@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Attempts against servers and programs that misbehave. [DatabaseServersIT] has the real ones.
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class ServiceProberTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
     @TempDir private Path directory;

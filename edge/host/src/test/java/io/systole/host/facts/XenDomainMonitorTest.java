@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The resource `web`, which Xen calls `www`, has failed to migrate from xen1 to xen2. Nothing pending is recorded.
+@Tag("ci")
 class XenDomainMonitorTest {
     private static final String DOCUMENT =
             """

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the root helper finds out about a failing guest, and when it powers one off. The errors of `virsh` are libvirt's.
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class ServiceRequestsTest {
     private static final String SILENT =
             "*domtime*) echo 'error: Guest agent is not responding: Guest agent not available for now'; exit 1 ;;";

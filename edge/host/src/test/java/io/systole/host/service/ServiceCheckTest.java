@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The package's script as it checks a service for the agents. The operations have so little time that it makes one attempt.
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class ServiceCheckTest {
     private static final String META = "OCF_RESKEY_CRM_meta_";
     private static final Map<String, String> START = Map.of(META + "name", "start");

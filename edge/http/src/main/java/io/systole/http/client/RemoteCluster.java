@@ -12,7 +12,6 @@ import io.systole.control.cluster.report.DaemonReports;
 import io.systole.control.cluster.report.FenceAction;
 import io.systole.control.cluster.report.HostPrechecks;
 import io.systole.control.cluster.report.LeftoverDomain;
-import io.systole.control.cluster.report.LoadReport;
 import io.systole.control.cluster.report.MigrationProgress;
 import io.systole.control.cluster.report.PastFencing;
 import io.systole.control.cluster.report.ReportAttributes;

@@ -16,11 +16,11 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// xen2 has reported that the disk of `web` is missing there.
@@ -153,11 +153,15 @@ class ReportReaderTest {
 
     @Test
     void aReportThatIsTooLongSaysSoAndFitsAnArgument() {
-        var wide =
-                new PrecheckResult.Lacks(
-                        "web", MigrationProblem.Kind.FILE_MISSING, "/" + "\u30c7".repeat(100));
-        String text =
-                new PrecheckReport(REPORTED, 0, "b00t", Collections.nCopies(1000, wide)).format();
+        List<PrecheckResult> wide =
+                IntStream.range(0, 1000)
+                        .<PrecheckResult>mapToObj(it ->
+                                new PrecheckResult.Lacks(
+                                        "web",
+                                        MigrationProblem.Kind.FILE_MISSING,
+                                        "/" + it + "\u30c7".repeat(100)))
+                        .toList();
+        String text = new PrecheckReport(REPORTED, 0, "b00t", wide).format();
         assertTrue(text.getBytes(StandardCharsets.UTF_8).length < 128 * 1024);
         attributes.put("systole-checks", text);
         assertEquals(List.of(MissedPrecheck.Reason.TRUNCATED), missed());

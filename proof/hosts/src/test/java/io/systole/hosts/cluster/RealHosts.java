@@ -11,14 +11,16 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Marks tests that need hosts. Where hosts can't be created, the tests are skipped.
+/// Marks tests that need hosts. Where hosts can't be created, the tests are skipped. They belong to the full build, unless they are in the [Wave].
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
+@Tag("hosts")
 @ExtendWith({RealHosts.Condition.class, ClassTimer.class})
 public @interface RealHosts {
 

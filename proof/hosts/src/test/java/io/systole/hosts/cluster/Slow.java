@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// Marks a test that takes too long for each build. It runs with `-Dsystole.slow=true`, and before each release.
+/// Marks a test that takes too long even for the full build. It runs with `-Dsystole.slow=true`, and before each release.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("slow")

@@ -11,6 +11,7 @@ public enum Promise {
     APART("resources that must not share a node never do"),
     CAPACITY("no plan exceeds a node's capacity on the way"),
     COMPLETE("every plan can be completed"),
+    FENCED_FOR_CAUSE("only a host that has failed is fenced"),
     STORAGE_KEPT("no storage is taken from beneath a VM, and no VM migrates away from it"),
     STORAGE_AWAITED("nothing is stopped while storage answers on no host"),
     FITS_DECLARED("nothing starts or arrives on a host whose capacity is really used up"),

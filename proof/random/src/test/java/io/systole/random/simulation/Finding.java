@@ -16,6 +16,10 @@ final class Finding extends AssertionError {
         this.document = document;
     }
 
+    String what() {
+        return what;
+    }
+
     /// The same for all findings of one kind: without the names of this cluster.
     String kind() {
         return what.replaceAll("(the plan: \\[[^,\\]]+).*", "$1]")

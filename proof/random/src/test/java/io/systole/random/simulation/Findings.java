@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 
@@ -19,6 +21,12 @@ final class Findings {
     private static final int REPORTS_PER_KIND = 5;
 
     private final Map<String, Integer> counts = new ConcurrentSkipListMap<>();
+    private final Queue<String> all = new ConcurrentLinkedQueue<>();
+
+    /// What each finding says.
+    List<String> all() {
+        return List.copyOf(all);
+    }
 
     /// Each kind, with the number of its findings.
     List<String> kinds() {
@@ -30,12 +38,14 @@ final class Findings {
         try {
             run.run();
         } catch (Finding finding) {
+            all.add(finding.what());
             if (counts.merge(finding.kind(), 1, Integer::sum) <= REPORTS_PER_KIND)
                 report(name, finding, REDUCES ? finding.reduce(script.get()) : script.get());
             else
                 System.out.println(
                         name + ", again: " + finding.kind() + ": " + script.get().events());
         } catch (RuntimeException | AssertionError | StackOverflowError unexpected) {
+            all.add(unexpected.toString());
             if (counts.merge(unexpected.toString(), 1, Integer::sum) == 1)
                 System.out.printf("%s: %s%n%s%n", name, unexpected, script.get());
         }

@@ -67,6 +67,7 @@ final class JudgedCluster {
     private final RequestJudge requests;
     private final StorageJudge storage;
     private final PowerJudge power;
+    private final FencingJudge fencings;
     private final Hardware hardware;
     private final DeclaredRoom room;
     private final HardwareJudge sizes;
@@ -107,6 +108,7 @@ final class JudgedCluster {
         requests = new RequestJudge(cluster, layout, health, hardware, room, this::broken);
         storage = new StorageJudge(cluster, health, this::broken);
         power = new PowerJudge(cluster, layout, room, health, this::broken);
+        fencings = new FencingJudge(cluster, health, this::broken);
         checks = new CheckJudge(cluster, this::broken);
         player = new EventPlayer(cluster, layout, health, events, checks);
         recorder = new ScriptRecorder(cluster.now());
@@ -186,6 +188,7 @@ final class JudgedCluster {
         checks.atRest();
         dependencies.atRest();
         power.atRest();
+        fencings.atRest();
         health.atRest();
         transitionsAtRest = cluster.transitions();
         recorder.add(Event.of(Event.Kind.SETTLE), cluster.now());
@@ -231,7 +234,9 @@ final class JudgedCluster {
         long members = members();
         List<SimulatedHost.Call> calls =
                 cluster.hosts().stream().flatMap(it -> it.calls().stream()).toList();
+        fencings.update();
         cluster.runTo(next);
+        fencings.update();
         noticeElection();
         if (members() > members) delays.reset();
         if (health.isSupervised) calls.forEach(this::noticeAbort);
@@ -313,6 +318,7 @@ final class JudgedCluster {
         crashes.before(event);
         storage.before(event);
         power.before(event);
+        fencings.before(event);
         try {
             perform(event);
         } finally {

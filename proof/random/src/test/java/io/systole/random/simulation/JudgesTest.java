@@ -1,9 +1,11 @@
 package io.systole.random.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.assessment.status.PlacedResource.State;
+import io.systole.control.cluster.report.FenceAction;
 import io.systole.control.past.history.ClusterEvent;
 import io.systole.control.past.trace.HostEvent;
 import io.systole.model.NodeName;
@@ -35,6 +37,7 @@ class JudgesTest {
                               <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
                               <resources>
                                 <primitive id="vm" class="ocf" provider="heartbeat" type="VirtualDomain"/>
+                                <primitive id="fence" class="stonith" type="fence_xvm"/>
                               </resources>
                             </configuration></cib>
                             """)
@@ -86,6 +89,18 @@ class JudgesTest {
         assertEquals(
                 kinds(ClusterEvent.class).collect(Collectors.toSet()),
                 falseEvents.stream().map(Object::getClass).collect(Collectors.toSet()));
+    }
+
+    @Test
+    void onlyAHostThatHasFailedMayBeFenced() {
+        judged.apply(Event.Kind.LOSE_POWER, N2);
+        judged.cluster().fence(N2, FenceAction.REBOOT);
+        judged.apply(Event.Kind.WAIT, 120_000);
+        judged.apply(Event.Kind.SETTLE);
+
+        judged.cluster().fence(N2, FenceAction.REBOOT);
+        Finding finding = assertThrows(Finding.class, () -> judged.apply(Event.Kind.WAIT, 60_000));
+        assertEquals("N is fenced without a cause", finding.kind());
     }
 
     private static Stream<Class<?>> kinds(Class<?> family) {

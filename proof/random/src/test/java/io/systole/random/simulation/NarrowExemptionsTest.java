@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A judge still catches a planted defect beside something that would excuse it only if it concerned the same resource.
+@Tag("ci")
 class NarrowExemptionsTest {
     enum Distraction {
         /// Capacities are declared, and ample.

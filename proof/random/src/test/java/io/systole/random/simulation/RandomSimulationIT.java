@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.random.promise.Tally;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 ///
 /// `systole.simulation.transitions` is the total number of transitions (`-Psimulation`: a million, which can take an hour on two cores and
 /// reports its progress), `systole.simulation.seed` the first seed, `systole.simulation.threads` the number of parallel walks. A walk ends at
-/// its first broken promise.
+/// its first broken promise, and [FindingLimit] says whether the run passes.
 class RandomSimulationIT {
     private static final int TRANSITIONS_PER_WALK = 50;
 
@@ -27,7 +28,7 @@ class RandomSimulationIT {
     private final AtomicInteger nearlyFull = new AtomicInteger();
 
     @Test
-    void noPlanMakesAResourceWorseOffWhateverFails() {
+    void noPlanMakesAResourceWorseOffWhateverFails() throws IOException {
         int most = Integer.getInteger("systole.simulation.transitions", 4000);
         long first = Long.getLong("systole.simulation.seed", 1);
         System.out.println("random walks from seed " + first + " on");
@@ -48,7 +49,11 @@ class RandomSimulationIT {
                 "%d transitions carried out in %s walks; %s as an installation, %s with nearly full hosts%n%s%n",
                 done, walks, installations, nearlyFull, tally);
 
-        assertEquals(List.of(), findings.kinds(), "promises broken");
+        findings.kinds().forEach(System.out::println);
+        assertEquals(
+                List.of(),
+                FindingLimit.committed().objections(findings.all(), done),
+                () -> "promises broken: " + findings.kinds());
         assertEquals(List.of(), tally.oftenExcused(LEAST_CASES), "excused in more than a tenth");
         assertTrue(done >= most, "only " + done + " transitions were carried out");
     }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Plays each [Script] in `src/test/resources/scripts` and `known-failures` before the judges of the random walk.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 class ScriptsTest {
     static final Path SCRIPTS =
             Path.of(System.getProperty("systole.home", "../.."))
@@ -83,6 +85,11 @@ class ScriptsTest {
                         Script.parse(text)::judge,
                         file + " passes. If its cause is fixed, move it to scripts");
         assertEquals(text.lines().findFirst().orElseThrow(), "# " + finding.kind());
+        // Each other known failure is minor. A release fails if it meets a needless stop.
+        assertEquals(
+                !finding.what().contains(": stopped as "),
+                FindingLimit.isMinor(finding.what()),
+                finding.what());
     }
 
     private static void play(Path file) throws IOException {

@@ -3,7 +3,6 @@ package io.systole.control.request.change;
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.cluster.report.HostReport;
 import io.systole.control.cluster.report.JobLimit;
-import io.systole.control.cluster.report.LoadReport;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.ShutdownSteps;
 import io.systole.model.InstanceName;

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The reader on damaged definitions. `-Dseed=N` repeats a run, and `-Dtexts=N` makes it longer.
+@Tag("ci")
 class DefinitionFuzzTest {
     private static final String XEN =
             """
