@@ -218,7 +218,9 @@ class PromisedAnswersTest extends SimulatedCommands {
             case Boolean _ -> fields.add(path + " boolean");
             default -> {
                 fields.add(path + " string");
-                if (DISCRIMINATOR.matcher(path).matches()) fields.add(path + " is " + value);
+                boolean isWord = !value.toString().contains(" ");
+                if (isWord && DISCRIMINATOR.matcher(path).matches())
+                    fields.add(path + " is " + value);
             }
         }
     }
