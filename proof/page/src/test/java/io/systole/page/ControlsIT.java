@@ -1,5 +1,6 @@
 package io.systole.page;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.ElementHandle;
@@ -14,6 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Presses each kind of control in each view, against the real API, and confirms each plan. `controls.txt` lists them.
+@Tag("full")
 class ControlsIT extends BrowserFixture {
     private static final int SPEED = 200;
 

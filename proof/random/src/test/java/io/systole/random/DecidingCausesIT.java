@@ -1,5 +1,6 @@
 package io.systole.random;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// The cause that an answer names first decides the result.
+@Tag("full")
 class DecidingCausesIT {
     /// Documents with more primitives are left out, for time.
     private static final int LARGEST = 30;

@@ -1,5 +1,6 @@
 package io.systole.random;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// Every resource that is stopped, moved or not promoted has an answer, and advice does what it promises.
+@Tag("full")
 class TrueAnswersIT {
     /// `-Dsystole.advice.all=true` judges the advice for every CIB, and takes minutes.
     private static final boolean ALL = Boolean.getBoolean("systole.advice.all");

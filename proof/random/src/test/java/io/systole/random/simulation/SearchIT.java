@@ -1,5 +1,6 @@
 package io.systole.random.simulation;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /// Tries every sequence of up to `systole.search.depth` faults during a drain, a shutdown and a `migrate`. `systole.search.only` is
 /// a pattern for the names of the settings, such as `2-hosts-drain-p2p` or `facts-on-time`. Without it, facts are reported only in a
 /// sample of the settings.
+@Tag("full")
 class SearchIT {
     private static final String USUAL =
             "facts-missing|2-hosts.*no-xml|3-hosts.*no-xml-forced.*on-time";
