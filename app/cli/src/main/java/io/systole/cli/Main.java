@@ -16,12 +16,14 @@ import io.systole.cli.scheduler.SchedulerCommand;
 import io.systole.cli.simulate.AuditCommand;
 import io.systole.cli.simulate.Simulate;
 import io.systole.control.text.format.CommandAliases;
+import io.systole.model.XmlText;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.SystoleVersion;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.HelpCommand;
@@ -65,6 +67,12 @@ public final class Main implements Runnable {
 
     /// Runs the command that the arguments name, and returns its exit code.
     public static int run(String... given) {
+        for (int i = 0; i < given.length; i++) {
+            Optional<String> obstacle = XmlText.obstacle(given[i]);
+            if (obstacle.isEmpty()) continue;
+            System.err.printf("systole: argument %d %s. Leave it out.%n", i + 1, obstacle.get());
+            return Failure.USAGE;
+        }
         String[] arguments = resolveAliases(given);
         int exitCode = commandLine(arguments).execute(arguments);
         if (!System.out.checkError()) return exitCode;

@@ -13,12 +13,15 @@ import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.control.guest.network.NetworkMonitor;
 import io.systole.control.guest.replication.CopyRepairer;
 import io.systole.control.guest.replication.GuestFollower;
+import io.systole.control.guest.replication.ImageExaminer;
 import io.systole.control.guest.replication.NoteWriter;
 import io.systole.control.request.service.ServiceSupervisor;
 import io.systole.host.definition.HelperDefinitions;
 import io.systole.host.facts.CapabilityReporter;
+import io.systole.host.facts.ClearanceAttribute;
 import io.systole.host.facts.DrbdReporter;
 import io.systole.host.facts.FactReporter;
+import io.systole.host.facts.ForeignGuestReporter;
 import io.systole.host.facts.XenDomainMonitor;
 import io.systole.host.load.LoadReporter;
 import io.systole.host.migration.LocalHypervisor;
@@ -71,6 +74,7 @@ record HostTasks(
     void start(Balancer balancer) {
         PastMigrations past = superviseMigrations();
         monitorXenDomains();
+        examineImages();
         FactReporter facts = reportFacts();
         GuestFollower follower = followGuests(facts);
         runPrechecks(
@@ -222,6 +226,7 @@ record HostTasks(
             NetworkMonitor networks,
             PastMigrations past) {
         DrbdReporter drbd = reportDrbd();
+        ForeignGuestReporter foreign = reportForeignGuests(facts);
         TaskStatus notes = tasks.task("storage", "The storage of the VMs is noted again.");
         var findings =
                 new PrecheckRunner.FurtherFindings() {
@@ -234,6 +239,7 @@ record HostTasks(
                     public void refresh() {
                         networks.refresh();
                         drbd.refresh(snapshot());
+                        foreign.update(snapshot());
                         capabilities.refresh();
                         inspectGuests(follower, facts);
                     }
@@ -274,9 +280,9 @@ record HostTasks(
 
     private void noteStorage(List<PrecheckResult> results, Set<String> running, TaskStatus status) {
         try {
-            new NoteWriter(host, cluster)
-                    .change(it ->
-                            StorageNotes.updated(snapshot().with(it), host, results, running));
+            var writer = new NoteWriter(host, cluster);
+            writer.change(it -> StorageNotes.updated(snapshot().with(it), host, results, running));
+            writer.change(it -> StorageNotes.withDiskHosts(snapshot().with(it), host, running));
             status.succeeded();
         } catch (IOException failure) {
             status.failed(
@@ -286,9 +292,42 @@ record HostTasks(
         }
     }
 
+    private ForeignGuestReporter reportForeignGuests(FactReporter facts) {
+        String recovery = "Guests outside the cluster are noticed again.";
+        var reporter =
+                new ForeignGuestReporter(
+                        host, tools, helper, facts::domains, tasks.task("foreign", recovery));
+        repeat(
+                "foreign",
+                Pause.of(ForeignGuestReporter.PAUSE),
+                "Guests outside the cluster are not noticed",
+                recovery,
+                () -> reporter.update(snapshot()));
+        return reporter;
+    }
+
+    private void examineImages() {
+        String recovery = "Images are examined before a recovery again.";
+        var examiner =
+                new ImageExaminer(
+                        host,
+                        cluster,
+                        new HelperDefinitions(helper, cluster),
+                        new ClearanceAttribute(host, tools, this::snapshot),
+                        clock,
+                        tasks.task("images", recovery),
+                        log);
+        repeat(
+                "images",
+                Pause.of(ImageExaminer.PAUSE),
+                "Images are not examined before a recovery",
+                recovery,
+                examiner::update);
+    }
+
     private DrbdReporter reportDrbd() {
         String recovery = "DRBD's state is reported again.";
-        var reporter = new DrbdReporter(host, tools, helper, tasks.task("drbd", recovery));
+        var reporter = new DrbdReporter(host, cluster, tools, helper, tasks.task("drbd", recovery));
         repeat(
                 "drbd",
                 Pause.of(DrbdReporter.PAUSE),

@@ -38,6 +38,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /// Computes the decision for each request of Pacemaker's controller. If Systole's scheduler can't read the CIB, fails or takes
 /// too long, Pacemaker's own (*stock*) scheduler decides. If that fails too, the result is an empty graph and a later
@@ -94,6 +95,7 @@ final class RequestHandler {
 
     private final AbsentControllers absences = new AbsentControllers();
     private final ErasedAttributes erasures = new ErasedAttributes();
+    private final ClearanceWait clearances = new ClearanceWait();
     private final NodeAttributes attributes;
 
     /// Present while the CIB has a [NodeWriteLog].
@@ -232,6 +234,23 @@ final class RequestHandler {
         Cib cib = readCib(document);
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
         var decision = scheduling.decide(cib, now, policy, transition, request.version());
+        if (clearances.isOver(decision, now)) {
+            log.warning(
+                    "No host has examined the images of a VM within %d s, so it starts without that. Check `systemctl status systoled` on its host."
+                            .formatted(ClearanceWait.LIMIT.toSeconds()));
+            decision =
+                    scheduling.decide(
+                            readCib(ClearanceWait.withoutClearances(document)),
+                            now,
+                            policy,
+                            transition,
+                            request.version());
+        }
+        Optional<Instant> recheck =
+                decision.graph()
+                        .header("recheck-by")
+                        .filter(_ -> policy == Policy.CONTINUITY)
+                        .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds)));
         logAccepted(firstViolation(decision.accepted()));
         logPlanWarning(decision.schedule().warning());
         var explanation = decision.schedule().explanation();
@@ -254,10 +273,8 @@ final class RequestHandler {
                                         decision.schedule().heldResources(), alarms)),
                 /* notice= */ firstViolation(decision.prevented())
                         .map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
-                /* askAgain= */ decision.graph()
-                        .header("recheck-by")
-                        .filter(_ -> policy == Policy.CONTINUITY)
-                        .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds))));
+                /* askAgain= */ Stream.concat(recheck.stream(), clearances.end(now).stream())
+                        .min(Comparator.naturalOrder()));
     }
 
     /// Describes one of the violations: the alphabetically first, so that successive plans give the same text.

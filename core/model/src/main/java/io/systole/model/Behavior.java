@@ -74,6 +74,8 @@ public enum Behavior {
     FOLLOW_UNMANAGED_PARENT,
     /// No running resource is restarted to unfence its node.
     UNFENCE_WITHOUT_RESTART,
+    /// A peer that is recorded as down before any host has a history is fenced, and the probes wait for that.
+    FENCE_FORGOTTEN_PEER,
     /// VMs leave a host before it is fenced (`evacuate-before-fencing`).
     EVACUATE_BEFORE_FENCING,
     /// Cloned storage that answers on no host is waited for (`storage-wait`).

@@ -1,5 +1,7 @@
 package io.systole.model;
 
+import java.util.Optional;
+
 /// Escapes XML attribute values exactly as Pacemaker does, because parameter digests and recorded graphs depend on it.
 public final class XmlText {
     private XmlText() {}
@@ -9,6 +11,18 @@ public final class XmlText {
         var text = new StringBuilder(value.length() + 16);
         escape(text, value);
         return text.toString();
+    }
+
+    /// Returns why this text can't be stored in a CIB, as a clause. XML has no control characters but tabs and line breaks.
+    public static Optional<String> obstacle(String text) {
+        return text.codePoints()
+                .filter(it ->
+                        (it < 0x20 && it != '\t' && it != '\n' && it != '\r')
+                                || Character.getType(it) == Character.SURROGATE
+                                || it == 0xFFFE
+                                || it == 0xFFFF)
+                .mapToObj("has the character U+%04X, which the CIB can't hold"::formatted)
+                .findFirst();
     }
 
     private static boolean isPlain(String value) {

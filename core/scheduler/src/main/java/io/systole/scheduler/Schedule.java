@@ -170,6 +170,11 @@ public final class Schedule {
                         .anyMatch(it -> situation.of(it).health().serviceWait().isPresent());
     }
 
+    /// Whether a start waits until its host has examined the VM's images.
+    public boolean awaitsImages() {
+        return deferred().awaitsImages();
+    }
+
     /// Returns the resources whose start or migration waits until the service of a newly started VM answers, by resource id.
     public Map<String, ServiceWait> serviceWaits() {
         return deferred().serviceWaits();

@@ -132,7 +132,7 @@ public final class Scheduler {
                 : InterpretedStatus.read(Inventory.expand(cib, now, policy), outages);
     }
 
-    /// Makes the final plan. `pacemaker` plans once. `continuity` plans again until nothing is interrupted without consent.
+    /// Makes the final plan. `pacemaker` plans once, unless data are at stake. `continuity` plans again until nothing is interrupted without consent.
     private Schedule decide() {
         var result =
                 input.policy().has(Behavior.HOLD_WITHOUT_CONSENT)
@@ -142,7 +142,7 @@ public final class Scheduler {
                                         this::planAndRemember,
                                         this::placeAsPacemaker)
                                 .cheapest()
-                        : new ReplanningLoop.Result(plan(Holds.NONE), /* isCutShort= */ false);
+                        : new ReplanningLoop.Result(guardedPlan(), /* isCutShort= */ false);
         // The feasible part of a plan lacks the actions that could never begin, or must not begin
         // yet.
         ImpactAnalysis analysis = result.plan().feasible();
@@ -152,6 +152,18 @@ public final class Scheduler {
                 plan -> withOptionalOrders(plan, analysis),
                 result.isCutShort(),
                 new Explanation(drift, analysis, rounds, result.plan().analysis()::stuckActions));
+    }
+
+    /// Plans by Pacemaker's rules, and again while that would start a VM on old data or twice, or take a foreign guest's storage away.
+    private CandidatePlan guardedPlan() {
+        CandidatePlan plan = plan(Holds.NONE);
+        var planner = new HoldPlanner(situation, constraintIndex, needs);
+        if (!planner.hasGuards()) return plan;
+        while (true) {
+            Holds more = planner.extendGuards(plan.analysis());
+            if (more.equals(plan.holds())) return plan;
+            plan = plan(more);
+        }
     }
 
     private CandidatePlan planAndRemember(Holds holds) {

@@ -7,6 +7,8 @@ import io.systole.http.api.Route.Content;
 import io.systole.http.api.User;
 import io.systole.model.Limits;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -46,7 +48,7 @@ record JavalinRequest(Context context, Optional<User> caller, Content expected)
     @Override
     public String body() {
         return switch (expected) {
-            case Content.Nothing() -> "";
+            case Content.Nothing() -> read(Limits.JSON_REQUEST_BYTES);
             case Content.Data _ -> body("application/json", Limits.JSON_REQUEST_BYTES);
             case Content.Text(var type) -> body(type, LONGEST_BODY);
         };
@@ -58,6 +60,10 @@ record JavalinRequest(Context context, Optional<User> caller, Content expected)
         String given = header("Content-Type").orElse("").split(";", 2)[0];
         if (!given.strip().equalsIgnoreCase(type))
             throw Refusal.of(415, "Wrong type", "The body must be of the type " + type + ".");
+        return read(longest);
+    }
+
+    private String read(int longest) {
         byte[] bytes;
         try {
             bytes = context.bodyInputStream().readNBytes(longest + 1);
@@ -67,6 +73,10 @@ record JavalinRequest(Context context, Optional<User> caller, Content expected)
         if (bytes.length > longest)
             throw Refusal.of(
                     413, "Too long", "The body is longer than %d bytes.".formatted(longest));
-        return new String(bytes, StandardCharsets.UTF_8);
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException otherEncoding) {
+            throw Refusal.malformed("The body is not in UTF-8.");
+        }
     }
 }

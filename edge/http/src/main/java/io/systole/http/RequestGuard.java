@@ -3,6 +3,7 @@ package io.systole.http;
 import io.javalin.http.Context;
 import io.systole.http.WebUiFiles.WebUiFile;
 import io.systole.http.api.ApiResponse;
+import io.systole.http.api.ChangeInput;
 import io.systole.http.api.QueryExecutor;
 import io.systole.http.api.Refusal;
 import io.systole.http.api.Route;
@@ -11,6 +12,7 @@ import io.systole.http.api.User;
 import io.systole.http.json.Json;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /// Wraps each HTTP request: it sets the security headers, checks the origin and the caller's rights, runs the [Route], and turns
@@ -34,7 +36,10 @@ record RequestGuard(CallerIdentifier callers) {
                     var call = new JavalinRequest(context, caller, route.takes());
                     // `user()` throws a refusal if nobody is signed in.
                     if (route.access() != Access.EVERYBODY) call.user();
-                    if (route.access() == Access.OPERATORS) call.user().checkMayChange();
+                    if (route.access() == Access.OPERATORS) {
+                        call.user().checkMayChange();
+                        ChangeInput.check(route, context.queryParamMap(), call);
+                    }
                     ApiResponse response =
                             QueryExecutor.onBehalfOf(caller, () -> route.handler().answer(call));
                     skipBody(context);
@@ -139,6 +144,6 @@ record RequestGuard(CallerIdentifier callers) {
         if (problem.status() == BUSY) context.header("Retry-After", "5");
         context.status(problem.status())
                 .contentType("application/problem+json")
-                .result(Json.line(problem));
+                .result(Json.line(problem).getBytes(StandardCharsets.UTF_8));
     }
 }

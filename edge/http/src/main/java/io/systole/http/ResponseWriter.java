@@ -21,11 +21,12 @@ final class ResponseWriter {
         switch (answer) {
             case ApiResponse.Data<?>(var json, var tag) -> {
                 tag.ifPresent(it -> context.header("ETag", it));
-                context.contentType("application/json").result(json);
+                context.contentType("application/json")
+                        .result(json.getBytes(StandardCharsets.UTF_8));
             }
             case ApiResponse.Text(var type, var text, var headers) -> {
                 headers.forEach(context::header);
-                context.contentType(type).result(text);
+                context.contentType(type).result(text.getBytes(StandardCharsets.UTF_8));
             }
             case ApiResponse.Bytes(var content) -> {
                 context.res().setContentType("application/octet-stream");

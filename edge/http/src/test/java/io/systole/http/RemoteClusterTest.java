@@ -1,5 +1,6 @@
 package io.systole.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -11,6 +12,7 @@ import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.ClusterReply;
 import io.systole.control.cluster.edit.CibValues;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.report.LeftoverDomain;
 import io.systole.control.cluster.report.LoadReport;
 import io.systole.control.cluster.report.ReportAttributes;
@@ -25,6 +27,7 @@ import io.systole.model.Policy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -179,6 +182,64 @@ class RemoteClusterTest {
             assertFalse(remote.cleanUp("db", new NodeName("nowhere")).isAccepted());
             assertEquals(
                     List.of("clean up db on kvm2", "clean up db on kvm3"), server.cluster.deeds);
+        }
+    }
+
+    @Test
+    void aChangeKeepsTheTextOfOthers() throws Exception {
+        try (var server = TestServer.open()) {
+            server.change(it -> CibValues.withOption(it, "owner", "Größe 日本"));
+            try (var remote = RemoteCluster.connect(server(server, "anna", _ -> false))) {
+                Element basis = remote.document();
+                remote.change(basis, CibValues.withOption(basis, "cluster-name", "bureau"));
+            }
+            assertEquals(
+                    Optional.of("Größe 日本"), CibValues.option(server.cluster.document(), "owner"));
+            server.expect(404, "日本", "GET", "/v1/why/%E6%97%A5%E6%9C%AC", "");
+        }
+    }
+
+    @Test
+    void onlyWhoMayChangeTheClusterGetsItsSecrets() throws Exception {
+        try (var server = TestServer.withSignIn()) {
+            Element before = server.cluster.document();
+            server.cluster.change(before, CibValues.withOption(before, "password", "hunter"));
+            try (var viewer = RemoteCluster.connect(server(server, "otto", _ -> true));
+                    var operator = RemoteCluster.connect(server(server, "anna", _ -> true))) {
+                assertEquals(
+                        Optional.of("hunter"), CibValues.option(operator.document(), "password"));
+                assertEquals(
+                        Optional.of("******"), CibValues.option(viewer.document(), "password"));
+            }
+            String otto = Base64.getEncoder().encodeToString("otto:secret".getBytes(UTF_8));
+            for (String path :
+                    List.of(
+                            "document",
+                            "configuration",
+                            "configurations",
+                            "configurations/0.1",
+                            "journal",
+                            "decisions/1"))
+                assertEquals(
+                        403,
+                        server.send(
+                                        server.request("/v1/" + path + "?showSecrets=true")
+                                                .header("Authorization", "Basic " + otto))
+                                .statusCode(),
+                        path);
+        }
+    }
+
+    @Test
+    void theQueryOfACheckIsInNoAnswer() throws Exception {
+        try (var server = TestServer.open()) {
+            server.change(it ->
+                    ResourceSettings.with(it, "db", "service-check", "https://db/h?key=hunter"));
+            for (String path : List.of("state", "resources/db", "document")) {
+                String answer = server.get("/v1/" + path).body();
+                assertTrue(
+                        answer.contains("https://db/h?******") && !answer.contains("hunter"), path);
+            }
         }
     }
 

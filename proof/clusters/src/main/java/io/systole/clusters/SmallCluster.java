@@ -29,6 +29,7 @@ public final class SmallCluster {
 
     /// What the document says of a node, as XML.
     private static final class NodeText {
+        boolean hasHistories = true;
         private final StringBuilder attributes = new StringBuilder();
         private final StringBuilder transientAttributes = new StringBuilder();
         private final StringBuilder capacities = new StringBuilder();
@@ -206,6 +207,12 @@ public final class SmallCluster {
         return definition.find() ? definition.group(1) : DUMMY;
     }
 
+    /// Leaves out the node's section `lrm`, as a fencing does.
+    public SmallCluster withoutHistories(String node) {
+        of(node).hasHistories = false;
+        return this;
+    }
+
     public SmallCluster running(String resource, String node) {
         return history(node, resource, op("start").with("op-digest", PastOperation.NO_PARAMETERS));
     }
@@ -289,7 +296,7 @@ public final class SmallCluster {
           <transient_attributes id='%1$s'>
             <instance_attributes id='status-%1$s'>%s</instance_attributes>
           </transient_attributes>
-          <lrm id='%1$s'><lrm_resources>%s</lrm_resources></lrm>
+          %s
         </node_state>
         """
                 .formatted(
@@ -297,6 +304,11 @@ public final class SmallCluster {
                         name,
                         text.state,
                         text.transientAttributes,
-                        text.histories);
+                        text.hasHistories
+                                ? "<lrm id='%s'><lrm_resources>%s</lrm_resources></lrm>"
+                                        .formatted(
+                                                number > 0 ? Integer.toString(number) : name,
+                                                text.histories)
+                                : "");
     }
 }

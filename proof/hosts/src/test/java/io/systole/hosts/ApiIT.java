@@ -132,13 +132,15 @@ class ApiIT {
         Host host = cluster.host("xen1");
         for (String password : List.of("hunter-old", "hunter-new"))
             host.run("crm_attribute --name password --update " + password);
-        String shown = typed("carl", "config history --show-secrets", 0);
+        String shown = typed("anna", "config history --show-secrets", 0);
         assertTrue(shown.contains("password = hunter-new (was hunter-old)"), shown);
-        String masked = typed("carl", "config history", 0);
+        String masked = typed("anna", "config history", 0);
         assertTrue(
                 masked.contains("password = ****** (was ******)") && !masked.contains("hunter"),
                 masked);
-        for (String user : List.of("dora", "emil"))
+        String viewed = typed("carl", "config history", 0);
+        assertTrue(viewed.contains("password = ******") && !viewed.contains("hunter"), viewed);
+        for (String user : List.of("carl", "dora", "emil"))
             assertFalse(typed(user, "config history --show-secrets", 77).contains("hunter"));
         typed("carl", "fence xen3 --yes", 77);
         typed("carl", "cleanup vm1", 77);

@@ -212,6 +212,8 @@ class DatabaseIT {
         untilWell();
         Host host = db.host();
         String id = host.run("virsh domid db");
+        // Once the guest agent has answered, libvirt waits for it without a limit.
+        host.run("virsh domtime db");
         db.panic();
         Instant failed = Instant.now();
         untilStatus("db is unhealthy");
@@ -280,6 +282,10 @@ class DatabaseIT {
         db.host().run("virsh %s db".formatted(begin));
         pause(SPELL);
         untilStatus("It is not restarted, because " + reason);
+        assertTrue(
+                db.host()
+                        .run("journalctl -u systoled")
+                        .contains("db is not restarted, because " + reason));
         db.host().run("virsh %s db".formatted(end));
         db.run("killall -CONT mariadbd");
         calmDown();

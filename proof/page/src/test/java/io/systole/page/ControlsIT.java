@@ -1,6 +1,5 @@
 package io.systole.page;
 
-import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.ElementHandle;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Presses each kind of control in each view, against the real API, and confirms each plan. `controls.txt` lists them.

@@ -63,6 +63,7 @@ class BehaviorTest {
             case WAIT_BEFORE_SHUTDOWN -> "a-shutdown-waits-for-the-probes-of-its-host";
             case FOLLOW_UNMANAGED_PARENT -> "a-managed-member-of-an-unmanaged-group-is-left-alone";
             case UNFENCE_WITHOUT_RESTART -> "nothing-is-restarted-for-unfencing";
+            case FENCE_FORGOTTEN_PEER -> "a-forgotten-peer-is-fenced-before-any-probe";
             case EVACUATE_BEFORE_FENCING -> "a-host-that-is-up-is-evacuated-before-it-is-fenced";
         };
     }

@@ -129,6 +129,13 @@ final class ScenarioCib {
                 .forEach((name, value) -> cluster.attribute(node, name, value));
         if (scenario.memory.containsKey(node))
             cluster.capacity(node, "memory", Integer.parseInt(scenario.memory.get(node)));
+        if (scenario.unjoined.contains(node)) {
+            cluster.state(
+                            node,
+                            "in_ccm='false' crmd='offline' join='down' expected='down' crm-debug-origin='do_state_transition'")
+                    .withoutHistories(node);
+            return;
+        }
         boolean isGone = scenario.lost.contains(node) || scenario.offline.contains(node);
         String expected = scenario.offline.contains(node) ? "down" : "member";
         cluster.state(

@@ -38,6 +38,7 @@ import java.util.stream.Collectors;
 /// | `needs NAME memory=4096` | what a resource needs of its node |
 /// | `promoted NAME on NODE …` | promoted there, with the best promotion score |
 /// | `offline NODE`, `lost NODE`, `joining NODE` | shut down cleanly; lost without notice; not ready yet |
+/// | `unjoined NODE` | recorded as down by an election, without any history |
 /// | `failed NAME OPERATION on NODE answering CODE [SECONDS]` | that long ago (default: two hours); `answering nothing`: the executor ended meanwhile; `answering late`: it timed out |
 /// | `migrated NAME from NODE to NODE [SECONDS]` | `migrate_to` succeeded, nothing is known of `migrate_from` |
 /// | `arrived NAME from NODE to NODE` | `migrate_from` succeeded too, the source is not cleaned up yet |
@@ -54,7 +55,7 @@ import java.util.stream.Collectors;
 /// | `closed GUEST` | the connection to the guest node was closed, as before its VM migrates |
 /// | `removed NAME` | no longer configured |
 /// | `forgotten NAME on NODE` | the node has no history of it |
-/// | `option NAME=VALUE`, `default META=VALUE`, `op-default META=VALUE`, `no quorum`, `fencing [META=VALUE …]`, `policy continuity` | |
+/// | `option NAME=VALUE`, `default META=VALUE`, `op-default META=VALUE`, `no quorum`, `fencing [unknown] [META=VALUE …]`, `policy continuity` | |
 /// | `without BEHAVIOR` | after `policy`: one of its behaviors is switched off |
 /// | `live` | the plan is the graph that Pacemaker's controller gets, after the plan check |
 /// | `show ATTRIBUTE …` | the plan shows these attributes of its actions |
@@ -119,6 +120,7 @@ final class ScenarioCluster {
     final Map<String, String> memory = new LinkedHashMap<>();
     final Set<String> offline = new LinkedHashSet<>();
     final Set<String> lost = new LinkedHashSet<>();
+    final Set<String> unjoined = new LinkedHashSet<>();
     final Set<String> joining = new LinkedHashSet<>();
     final List<Failure> failures = new ArrayList<>();
     final List<Migration> migrations = new ArrayList<>();
@@ -202,6 +204,7 @@ final class ScenarioCluster {
             case "set" -> set(words.removeFirst(), String.join(" ", words));
             case "offline" -> offline.add(words.getFirst());
             case "lost" -> lost.add(words.getFirst());
+            case "unjoined" -> unjoined.add(words.getFirst());
             case "joining" -> joining.add(words.getFirst());
             case "failed" ->
                     failures.add(
@@ -278,7 +281,8 @@ final class ScenarioCluster {
     private void fencing(List<String> words) {
         options.put("stonith-enabled", "true");
         var device = new Resource("fence", "class=\"stonith\" type=\"fence_ipmilan\"");
-        device.places.add(nodes.getFirst());
+        device.unknown = words.remove("unknown");
+        if (!device.unknown) device.places.add(nodes.getFirst());
         for (String word : words) pair(word, device.meta);
         resources.put(device.name, device);
     }

@@ -48,6 +48,7 @@ public final class CommandGroups {
                     new Group(
                             "Set up",
                             List.of(
+                                    "setup",
                                     "scheduler",
                                     "declare-capacity",
                                     "accept",

@@ -68,16 +68,17 @@ final class HistoryOptions {
                 isJournalNamed() || AccessRights.isSuperuser(System.getProperty("user.name"));
         return new JournalHistory(
                 directory,
-                readsFiles
-                        ? new JournalReader(directory)
-                        : new JournalCopy(HistoryOptions::fromDaemon),
+                readsFiles ? new JournalReader(directory) : new JournalCopy(this::fromDaemon),
                 disclosure(),
                 fencer);
     }
 
-    private static byte[] fromDaemon(Instant from, Instant until) {
+    /// A rollback needs the true values, even if they are not shown.
+    private byte[] fromDaemon(Instant from, Instant until) {
         try {
-            return new LocalServer(LocalServer.USUAL_SOCKET).journal(from, until);
+            var daemon = new LocalServer(LocalServer.USUAL_SOCKET);
+            return daemon.journal(
+                    from, until, Disclosure.shownIf(secrets.isGiven() || daemon.mayChange()));
         } catch (IOException absent) {
             throw new Failure(
                     Failure.UNAVAILABLE,

@@ -149,7 +149,8 @@ public final class CheckCommand extends ClusterCommand {
                                                 + FailedCheckNotes.advice(cluster.snapshot(), it)))
                         .orElseGet(() ->
                                 "The check %s passes on %s."
-                                        .formatted(check.spec(), hosts.getFirst()));
+                                        .formatted(
+                                                ServiceCheck.name(check.spec()), hosts.getFirst()));
         return new Result(
                 name, answer.whyUnknown().isEmpty() && failure.isEmpty(), failure, sentence);
     }

@@ -6,6 +6,7 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.command.Terminal;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.request.change.ChangePlan;
+import io.systole.control.request.change.MigrateResource;
 import io.systole.control.request.change.Progress;
 import io.systole.control.request.change.Request;
 import io.systole.control.request.execution.OperatedCluster;
@@ -240,6 +241,15 @@ public final class RequestExecution implements RequestSubmission.Requester {
         try (var _ = new InterruptMessage(request.continuationMessage())) {
             int exitCode =
                     switch (watcher.untilChecked(it -> ProgressText.of(request, it), deadline)) {
+                        case Progress.Done(var sentence)
+                                when request instanceof MigrateResource it
+                                        && watcher.hasStarted(it.resource()) -> {
+                            print(
+                                    sentence
+                                            + " But it was rebooted on the way. `systole history %s` shows why."
+                                                    .formatted(it.resource()));
+                            yield ExitCodes.BLOCKED;
+                        }
                         case Progress.Done(var sentence) -> {
                             print(sentence);
                             yield CommandLine.ExitCode.OK;

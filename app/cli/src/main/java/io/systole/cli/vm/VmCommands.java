@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// The registry of the commands `add`, `edit` and `remove`, by name.
+/// The registry of the commands `add`, `edit`, `remove` and `setup`, by name.
 public final class VmCommands {
     private VmCommands() {}
 
@@ -15,6 +15,7 @@ public final class VmCommands {
         commands.put("add", () -> new AddCommand(access).command());
         commands.put("edit", () -> new EditCommand(access, TextEditor.ofEnvironment()).command());
         commands.put("remove", () -> new RemoveCommand(access).command());
+        commands.put("setup", () -> new SetupCommand(access).command());
         return commands;
     }
 }

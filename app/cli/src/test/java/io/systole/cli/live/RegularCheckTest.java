@@ -151,6 +151,11 @@ class RegularCheckTest extends SimulatedCommands {
                 0,
                 "status",
                 "It is not restarted, because it was restarted 3 times within an hour.");
+        type("why domU1");
+        assertTrue(
+                out.replaceAll("\\s+", " ")
+                        .contains("It is not restarted, because it was restarted 3 times"),
+                out);
         expect(11, "doctor", "domU1 was restarted 3 times for its check");
         pass(7200);
         assertEquals(4, boots(DB));

@@ -10,7 +10,10 @@ import io.systole.cli.command.Failure;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.guest.facts.DrbdFence;
 import io.systole.model.NodeName;
+import io.systole.model.Policy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,6 +151,50 @@ class ReplicatedStorageTest extends TextbookCommands {
         assertReported("n1 has the only current data of r0");
         pass(400);
         assertEquals(Optional.of(N2), host("erp"));
+    }
+
+    @Test
+    void withoutDrbdsFencingTheLossOfTheOnlyCurrentCopyStartsNothingOnOldData() throws IOException {
+        startReported("gfs2-without-constraints");
+        cluster.storage().putDisks("erp", "r0");
+        cluster.storage().disconnect("r0", N2, Duration.ofMinutes(10));
+        pass(5);
+        updateFence(N2);
+        assertFalse(DrbdFence.isSet(cluster.document(), "r0"), "the old copy has set the fence");
+        updateFence(N1);
+        pass(60);
+        assertEquals(Optional.of(N1), host("erp"));
+        expect("status", 0, "If n1 is lost", "can't start");
+        cluster.membership().losePower(N1);
+        pass(20);
+        updateFence(N2);
+        assertTrue(DrbdFence.isSet(cluster.document(), "r0"));
+        assertFalse(cluster.running().runs("erp", N2));
+    }
+
+    @Test
+    void theFenceEndsWhenTheCopiesAreConnectedAgain() throws IOException {
+        startReported("gfs2-without-constraints");
+        cluster.storage().putDisks("erp", "r0");
+        cluster.storage().disconnect("r0", N2, Duration.ofMinutes(1));
+        pass(5);
+        updateFence(N1);
+        assertTrue(DrbdFence.isSet(cluster.document(), "r0"));
+        pass(600);
+        // The double reports only lost links.
+        change(it ->
+                DrbdFence.updated(
+                        new Snapshot(it, cluster.now(), _ -> Policy.CONTINUITY)
+                                .withTransient(
+                                        N1, DrbdReport.ATTRIBUTE, "r0 current connected none 0 -"),
+                        N1));
+        assertFalse(DrbdFence.isSet(cluster.document(), "r0"));
+    }
+
+    /// Does what `systoled` does on that host.
+    private void updateFence(NodeName host) {
+        change(it ->
+                DrbdFence.updated(new Snapshot(it, cluster.now(), _ -> Policy.CONTINUITY), host));
     }
 
     @ParameterizedTest

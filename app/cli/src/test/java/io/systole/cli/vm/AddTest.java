@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AddTest {
     private final VmCluster vms = new VmCluster().withLooseDb();
@@ -47,6 +49,40 @@ class AddTest {
                 "name=\"cpu\" value=\"3\"",
                 "first=\"store-clone\" then=\"db\"",
                 "rsc=\"db\" with-rsc=\"store-clone\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/srv/vms/db, /srv//vms/app, the writable disk /srv/vms/app of app",
+        "4711, 17A21, the UUID 17a21 of app",
+        "00:00:01, 00:00:0A, the MAC address 52:54:00:00:00:0a of app"
+    })
+    void whatOnlyOneGuestMayHaveIsRefused(String own, String taken, String expected) {
+        String adapter =
+                "<interface type='user'><mac address='52:54:00:00:00:%s'/></interface></devices>";
+        for (String host : HOSTS)
+            vms.hosts.files.put(
+                    host + ":/etc/vms/app.xml",
+                    xml("app", "/srv/vms/app").replace("</devices>", adapter.formatted("0a")));
+        vms.hosts.domains.put(
+                "kvm2:db",
+                xml("db", "/srv/vms/db")
+                        .replace("</devices>", adapter.formatted("01"))
+                        .replace(own, taken));
+        vms.expectRefusal("add db", 12, "db has " + expected);
+    }
+
+    @Test
+    void aShareableDiskMayBelongToTwoGuests() {
+        vms.hosts.domains.put(
+                "kvm2:db", xml("db", "/srv/vms/app").replace("<target", "<shareable/><target"));
+        vms.expect("add db", 0);
+    }
+
+    @Test
+    void doctorFindsTwoResourcesWithOneDefinition() {
+        var twins = new VmCluster(Policy.CONTINUITY, it -> it.replace("/etc/vms/app.xml", DB));
+        twins.expect("doctor", 11, "db and app have the same definition");
     }
 
     @Test
@@ -161,7 +197,8 @@ class AddTest {
 
     @Test
     void aGuestThatMayRunOnASilentHostIsNotStarted() {
-        vms.hosts.domains.put("kvm1:web", xml("web", "/srv/vms/db"));
+        for (String host : HOSTS) vms.hosts.files.put(host + ":/srv/vms/web", "");
+        vms.hosts.domains.put("kvm1:web", xml("web", "/srv/vms/web"));
         vms.cluster.membership().shutDown(new NodeName("kvm3"));
         vms.pass();
         vms.hosts.unreachable.add("kvm3");

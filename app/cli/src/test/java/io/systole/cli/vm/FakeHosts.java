@@ -75,7 +75,8 @@ public final class FakeHosts implements DomainHosts {
             return new Reply(Outcome.UNREACHABLE, connectionError);
         String key = key(host, call.subject());
         return switch (call.verb()) {
-            case CHECK -> throw new AssertionError("these commands run no check");
+            case CHECK, USE_SYSTOLE ->
+                    throw new AssertionError("these commands need no " + call.verb());
             case LIST -> ok(list(host, call.text()));
             case DUMP, DUMP_LIVE ->
                     domains.containsKey(key)

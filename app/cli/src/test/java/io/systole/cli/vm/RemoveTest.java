@@ -1,13 +1,17 @@
 package io.systole.cli.vm;
 
 import static io.systole.cli.vm.VmCluster.KILLED;
+import static io.systole.cli.vm.VmCluster.KVM2;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.status.ForeignGuest;
 import io.systole.model.Policy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RemoveTest {
     private static final String FENCING = "<nvpair id=\"fencing\"";
@@ -44,6 +48,42 @@ class RemoveTest {
         vms.expect("status", 0, "The removal of db is not complete");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"continuity", "pacemaker"})
+    void theStorageOfARemovedGuestOutlastsAStandbyAndIsNotStopped(String policy) {
+        var vms = new VmCluster(Policy.named(policy).orElseThrow(), it -> it);
+        vms.expect("remove db", 0);
+        vms.cluster.report(KVM2, ForeignGuest.ATTRIBUTE, "store-clone db");
+        vms.pass();
+        vms.expectRefusal(
+                "stop store-clone --yes",
+                12,
+                "db runs on kvm2 outside the cluster, and would lose store");
+        vms.expectRefusal("shutdown --plan", 11, "Warning: db runs on kvm2 outside the cluster");
+        vms.configure(it ->
+                it.replace(
+                        "uname=\"kvm2\"/>",
+                        "uname='kvm2'><instance_attributes id='a'><nvpair id='s' name='standby' value='on'/></instance_attributes></node>"));
+        vms.pass();
+        assertTrue(vms.cluster.running().runs("store", KVM2));
+        vms.cluster.report(KVM2, ForeignGuest.ATTRIBUTE, "");
+        vms.pass();
+        assertFalse(vms.cluster.running().runs("store", KVM2));
+    }
+
+    @Test
+    void aGuestIsNotLeftBehindOnADrainedHost() {
+        var vms =
+                new VmCluster(
+                        Policy.CONTINUITY,
+                        it ->
+                                it.replace(
+                                        "<nvpair id=\"db-live\"",
+                                        "<nvpair id='s' name='on-drain' value='stay'/><nvpair id=\"db-live\""));
+        vms.expect("drain kvm2 --partly", 12);
+        vms.expectRefusal("remove db", 12, "kvm2, which is being drained");
+    }
+
     @Test
     void thePlanNamesWhatGoesWithIt() {
         new VmCluster()
@@ -53,7 +93,7 @@ class RemoveTest {
                         "0 outages",
                         "keeps running on kvm2",
                         "db-home, store-db, db-store and db-app",
-                        "before it stops store-clone");
+                        "kvm2 can't be emptied while db runs there, and keeps store-clone for it");
         new VmCluster().expectRefusal("remove store", 66, "There is no VM 'store'");
     }
 

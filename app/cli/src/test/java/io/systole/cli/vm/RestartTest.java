@@ -15,8 +15,11 @@ import org.junit.jupiter.api.Test;
 class RestartTest {
     private static VmCluster onKvm3(Policy policy) {
         var vms = new VmCluster(policy, it -> it);
-        vms.expect("migrate db kvm3", 0);
-        vms.expect("migrate app kvm3", 0);
+        // Under Pacemaker's rules a migration gets only the default timeout, and its failure
+        // reboots the VM.
+        if (policy == Policy.CONTINUITY) vms.expect("migrate db kvm3", 0);
+        else vms.expect("migrate db kvm3", 12, "db runs on kvm3. But it was rebooted on the way.");
+        vms.expect("migrate app kvm3", policy == Policy.CONTINUITY ? 0 : 12);
         return vms;
     }
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,11 +30,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VersionsTest {
     private static final NodeName KVM3 = new NodeName("kvm3");
     private static final String FIRST = xml("db", "/srv/vms/db");
-    private static final String SECOND = xml("db", "/srv/vms/app");
+    private static final String SECOND = xml("db", "/srv/vms/other");
 
     private final VmCluster vms = new VmCluster();
 
     @TempDir Path directory;
+
+    @BeforeEach
+    void addAnotherImage() {
+        for (String host : HOSTS) vms.hosts.files.put(host + ":/srv/vms/other", "");
+    }
 
     private String editTo(String text) throws IOException {
         return "edit db --file " + Files.writeString(directory.resolve("db.xml"), text);
@@ -52,7 +58,7 @@ class VersionsTest {
         vms.expect(
                 editTo(SECOND),
                 0,
-                "From its next start on, db uses /srv/vms/app instead of /srv/vms/db.");
+                "From its next start on, db uses /srv/vms/other instead of /srv/vms/db.");
         vms.hosts.unreachable.clear();
     }
 
@@ -114,15 +120,15 @@ class VersionsTest {
                         "<target",
                         "<backingStore><source file='/srv/vms/db'/></backingStore><target");
         vms.hosts.guests.put("kvm2:db", overlay);
-        vms.expect("edit db --from-guest", 0, "now has /srv/vms/app instead of /srv/vms/db");
+        vms.expect("edit db --from-guest", 0, "now has /srv/vms/other instead of /srv/vms/db");
         vms.expectRefusal(
                 editTo(FIRST.replace(">3<", ">4<")),
                 12,
-                "since a snapshot or a pivot db writes to /srv/vms/app");
+                "since a snapshot or a pivot db writes to /srv/vms/other");
     }
 
     private void stopAfterAPivot() {
-        stopAfterAPivot("/srv/vms/app", "/srv/vms/db");
+        stopAfterAPivot("/srv/vms/other", "/srv/vms/db");
     }
 
     private void stopAfterAPivot(String former, String newer) {
@@ -147,13 +153,13 @@ class VersionsTest {
         vms.hosts.files.keySet().removeAll(List.of("kvm1:/srv/vms/db", "kvm2:/srv/vms/db"));
         vms.expectRefusal(editTo(SECOND), 12, "db writes to /srv/vms/db");
         vms.hosts.files.remove("kvm3:/srv/vms/db");
-        vms.expect(editTo(SECOND), 0, "db uses /srv/vms/app instead of /srv/vms/db");
+        vms.expect(editTo(SECOND), 0, "db uses /srv/vms/other instead of /srv/vms/db");
     }
 
     /// The newer image may be on storage that is not mounted, or a volume that is not active.
     @ParameterizedTest
     @CsvSource({
-        "/srv/vms/app, /mnt/vms/db, true",
+        "/srv/vms/other, /mnt/vms/db, true",
         "/dev/vg/old, /dev/vg/new, true",
         "/mnt/vms/old, /mnt/vms/new, false"
     })
@@ -189,8 +195,8 @@ class VersionsTest {
                 "kvm2:db",
                 FIRST.replace(
                         "</devices>",
-                        "<disk><source file='/srv/vms/app'/><target dev='vdb'/></disk></devices>"));
-        vms.expect("edit db --from-guest", 0, "now has the disk vdb (/srv/vms/app)");
+                        "<disk><source file='/srv/vms/other'/><target dev='vdb'/></disk></devices>"));
+        vms.expect("edit db --from-guest", 0, "now has the disk vdb (/srv/vms/other)");
         String kept = vms.hosts.files.getOrDefault("kvm1:" + DB, "");
         assertTrue(kept.contains("vdb") && kept.contains("<vcpu>4<"), kept);
     }
@@ -200,7 +206,7 @@ class VersionsTest {
         vms.configure(it ->
                 it.replace(
                         "<nvpair id=\"db-live\"",
-                        "<nvpair id='o' name='systole-outdated-disks' value='vda /srv/vms/db /srv/vms/app'/><nvpair id=\"db-live\""));
+                        "<nvpair id='o' name='systole-outdated-disks' value='vda /srv/vms/db /srv/vms/other'/><nvpair id=\"db-live\""));
         vms.expectRefusal("restart db --yes", 12, "A start of db would lose data", "--from-guest");
         vms.expect("stop db --yes --force", 0);
         vms.expect("start db", 12);
@@ -208,7 +214,7 @@ class VersionsTest {
                 "why db",
                 0,
                 "names /srv/vms/db for the disk vda",
-                "its latest data is in /srv/vms/app");
+                "its latest data is in /srv/vms/other");
         vms.expect("edit db --sync", 0, "db is still not started");
         vms.expect(editTo(SECOND), 0);
         vms.expect("start db", 0, "db runs on");

@@ -133,13 +133,16 @@ final class VmCluster {
         return """
         <domain type='kvm'>
           <name>%s</name>
-          <uuid>4711</uuid>
+          <uuid>%s</uuid>
           <memory unit='GiB'>2</memory>
           <vcpu>3</vcpu>
           <devices><disk type='file' device='disk'><source file='%s'/><target dev='vda'/></disk></devices>
         </domain>
         """
-                .formatted(name, disk);
+                .formatted(
+                        name,
+                        name.equals("db") ? "4711" : Integer.toHexString(name.hashCode()),
+                        disk);
     }
 
     private static Element parse(String text) {

@@ -84,9 +84,10 @@ class XenGuestTest {
     @Test
     void aUefiGuestOfLibvirtHasNoStateFilesAndALongTimeout() {
         var vms = new VmCluster();
+        for (String host : VmCluster.HOSTS) vms.hosts.files.put(host + ":/srv/vms/win", "");
         vms.hosts.domains.put(
                 "kvm2:win",
-                VmCluster.xml("win", "/srv/vms/db")
+                VmCluster.xml("win", "/srv/vms/win")
                         .replace("'kvm'", "'xen'")
                         .replace("<vcpu>", "<os firmware='efi'/><vcpu>"));
         vms.expect("add win --stopped", 0, "hypervisor=xen:///system", "can't be cancelled");

@@ -133,7 +133,11 @@ public final class SettingsFile {
     }
 
     private Period days(Value value) {
-        int days = Math.clamp(LenientParser.integer(value.text()).orElse(0), 0, Integer.MAX_VALUE);
+        long number =
+                value.text().matches("\\s*\\+?\\d+\\s*(d|days?)?\\s*")
+                        ? LenientParser.integer(value.text()).orElse(0)
+                        : 0;
+        int days = Math.clamp(number, 0, Integer.MAX_VALUE);
         if (days < 1) refuse(value.line(), "'history-days' is a number of days, at least 1");
         return Period.ofDays(days);
     }

@@ -64,6 +64,12 @@ class SettingsFileTest {
     }
 
     @Test
+    void daysMayHaveTheirUnit() throws IOException {
+        var understood = (Result.Understood) read("history-days = \"30 days\"\n");
+        assertEquals(Period.ofDays(30), understood.settings().keptHistory());
+    }
+
+    @Test
     void aHugeNumberOfDaysDoesNotShortenTheHistory() throws IOException {
         var understood = (Result.Understood) read("history-days = 4294967297\n");
         assertEquals(Period.ofDays(Integer.MAX_VALUE), understood.settings().keptHistory());
@@ -90,6 +96,8 @@ class SettingsFileTest {
                 "listen = 0.0.0.0:7410      | invalid syntax. Settings look like: listen = \"0.0.0.0:7410\"",
                 "listen = \"0.0.0.0\"       | '0.0.0.0' is no address with a port, as 192.168.1.11:7410 or, for all addresses of this host, 0.0.0.0:7410",
                 "history-days = 0           | 'history-days' is a number of days, at least 1",
+                "history-days = \"1y\"      | 'history-days' is a number of days, at least 1",
+                "history-days = \"12 months\" | 'history-days' is a number of days, at least 1",
                 "key = \"/etc/key.pem\"     | the key needs its 'certificate' as well",
             })
     void whatIsWrongIsRefusedWithItsPlaceAndAdvice(String line, String problem) throws IOException {

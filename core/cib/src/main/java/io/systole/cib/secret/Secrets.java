@@ -27,15 +27,16 @@ public final class Secrets {
     /// Matches the names of settings that only say where a secret is kept.
     private static final Pattern LOCATION_NAME = Pattern.compile("(?i).*(?:file|script|path)");
 
-    /// Secrets within a longer value: `user=me,password=x`, `--password x`, `https://me:x@host`. The secret follows the first
-    /// group.
+    /// Secrets within a longer value: `user=me,password=x`, `--password x`, `https://me:x@host`, `https://host/?x`. The secret
+    /// follows the first group.
     private static final List<Pattern> PARTS =
             List.of(
                     Pattern.compile(
                             "(?i)((?:"
                                     + SECRET_WORDS
                                     + ")=|--password\\s+)(?:\"[^\"]*\"|'[^']*'|[^,\\s]+)"),
-                    Pattern.compile("(://[^/:@\\s]*:)[^/\\s]+(?=@)"));
+                    Pattern.compile("(://[^/:@\\s]*:)[^/\\s]+(?=@)"),
+                    Pattern.compile("(https?://[^?\\s]*\\?)\\S+"));
 
     /// The minimum length of a secret that is masked in free text. A shorter secret would match within many words, and the masked
     /// words would give it away.

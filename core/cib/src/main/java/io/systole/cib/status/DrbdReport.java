@@ -34,6 +34,8 @@ public record DrbdReport(
         /// As far as this host knows.
         CURRENT,
         BEHIND,
+        /// It acknowledges no writes, and the hosts with the quorum go on without it.
+        INQUORATE,
         FAILED
     }
 
@@ -52,6 +54,8 @@ public record DrbdReport(
         /// The same, and writes wait for the handler.
         STONITH,
         QUORUM,
+        /// The handler of DRBD 8.4 under DRBD 9. It always fails, so writes may wait for ever.
+        BROKEN,
         UNKNOWN
     }
 

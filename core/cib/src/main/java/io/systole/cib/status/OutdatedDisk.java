@@ -13,22 +13,37 @@ import java.util.stream.Stream;
 /// @param target  the device in the guest, such as `vda`
 /// @param defined the image that the definition names
 /// @param used    the image that has the guest's latest data
-public record OutdatedDisk(String target, String defined, String used) {
+/// @param isCertain false if the guest only may have switched to `used`, as to the destination of a block job. Its entry ends with `?`
+public record OutdatedDisk(String target, String defined, String used, boolean isCertain) {
     public static final String ATTRIBUTE = "systole-outdated-disks";
+
+    public OutdatedDisk(String target, String defined, String used) {
+        this(target, defined, used, /* isCertain= */ true);
+    }
 
     /// Parses the meta-attribute, and skips malformed entries.
     public static List<OutdatedDisk> parse(String value) {
         return Stream.of(value.split("\\|", -1))
                 .map(it -> it.split(" ", -1))
-                .filter(words -> words.length == 3)
+                .filter(words -> words.length >= 3)
                 .map(words ->
-                        new OutdatedDisk(decode(words[0]), decode(words[1]), decode(words[2])))
+                        new OutdatedDisk(
+                                decode(words[0]),
+                                decode(words[1]),
+                                decode(words[2]),
+                                words.length == 3))
                 .toList();
     }
 
     public static String format(List<OutdatedDisk> disks) {
         return disks.stream()
-                .map(it -> encode(it.target) + " " + encode(it.defined) + " " + encode(it.used))
+                .map(it ->
+                        encode(it.target)
+                                + " "
+                                + encode(it.defined)
+                                + " "
+                                + encode(it.used)
+                                + (it.isCertain ? "" : " ?"))
                 .collect(joining("|"));
     }
 
@@ -42,8 +57,8 @@ public record OutdatedDisk(String target, String defined, String used) {
 
     /// Describes the problem as a clause about the VM.
     public String describe() {
-        return "its definition names %s for the disk %s, but its latest data is in %s"
-                .formatted(defined, target, used)
+        return "its definition names %s for the disk %s, but its latest data %s in %s"
+                .formatted(defined, target, isCertain ? "is" : "may be", used)
                 .transform(ForeignText::plain);
     }
 }

@@ -37,6 +37,10 @@ public record BannedStarts(Situation situation) {
                 starts.vmsWithStartBans().flatMap(vm -> starts.bansAfterPlan(vm, review)).toList());
     }
 
+    public boolean exist() {
+        return vmsWithStartBans().findAny().isPresent();
+    }
+
     private Stream<Primitive> vmsWithStartBans() {
         return situation.primitives().stream()
                 .filter(it -> !situation.of(it).unfit().startBans().isEmpty());
@@ -70,12 +74,12 @@ public record BannedStarts(Situation situation) {
                     .filter(which)
                     .map(node -> new Holds.Ban(vm, node, reason));
         }
-        return bans.hosts().entrySet().stream()
-                .filter(it -> which.test(it.getKey()))
-                .map(it ->
-                        new Holds.Ban(
-                                vm,
-                                it.getKey(),
-                                new BanReason.Unfit(it.getValue().describe("there"))));
+        return situation.nodes().stream()
+                .filter(which)
+                .flatMap(node ->
+                        bans
+                                .cause(node)
+                                .map(it -> new Holds.Ban(vm, node, new BanReason.Unfit(it)))
+                                .stream());
     }
 }

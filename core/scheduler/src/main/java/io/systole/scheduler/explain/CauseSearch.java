@@ -259,6 +259,7 @@ final class CauseSearch {
                         || it.reason() instanceof HoldReason.AwaitsJob
                         || it.reason() instanceof HoldReason.AwaitsStorage
                         || it.reason() instanceof HoldReason.LastCopy
+                        || it.reason() instanceof HoldReason.UsedByGuest
                         || it.reason() instanceof HoldReason.LacksMemory
                         || it.reason() instanceof HoldReason.NoFitHost)) return List.of();
         boolean spares = hold instanceof Hold it && it.reason() instanceof HoldReason.Spares;

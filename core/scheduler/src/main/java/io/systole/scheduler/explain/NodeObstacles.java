@@ -309,7 +309,12 @@ final class NodeObstacles {
                 found.add(new Reason.HostUnfit(name, node.name(), defect).asLeaf());
             if (ban.reason() instanceof BanReason.DiskOutdated(var disk))
                 found.add(
-                        new Reason.DiskOutdated(name, disk.target(), disk.defined(), disk.used())
+                        new Reason.DiskOutdated(
+                                        name,
+                                        disk.target(),
+                                        disk.defined(),
+                                        disk.used(),
+                                        disk.isCertain())
                                 .asLeaf());
             // A cheaper plan has given the resource's place on the node to other resources.
             if (ban.reason() instanceof BanReason.Displaced)

@@ -414,7 +414,8 @@ final class OwnCauses {
             case FencingReason.Failed(var resource) -> failures(resource, node);
             case FencingReason.FailedUnderWatchdog(var resource) -> failures(resource, node);
             case FencingReason.OfNode.NO_QUORUM -> quorum();
-            case FencingReason.OfNode.NEVER_SEEN -> List.of(option("startup-fencing", "true"));
+            case FencingReason.OfNode.NEVER_SEEN, FencingReason.OfNode.FORGOTTEN ->
+                    List.of(option("startup-fencing", "true"));
             case FencingReason.OfNode _, FencingReason.Active _ -> List.of();
         };
     }

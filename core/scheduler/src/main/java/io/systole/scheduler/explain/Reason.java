@@ -61,7 +61,8 @@ public sealed interface Reason {
     /// @param target the disk's name in the guest
     /// @param defined the image that the definition names
     /// @param used the image that the guest has written to
-    record DiskOutdated(String resource, String target, String defined, String used)
+    record DiskOutdated(
+            String resource, String target, String defined, String used, boolean certain)
             implements Reason {}
 
     /// The node is of a kind on which it can't run, such as the node inside a bundle.

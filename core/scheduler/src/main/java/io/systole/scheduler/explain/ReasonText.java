@@ -39,9 +39,11 @@ final class ReasonText {
                                     + " is inside a bundle, and only what the bundle holds runs there"
                             : "%s is not the kind of node on which %s can run"
                                     .formatted(node, name);
-            case Reason.DiskOutdated(var name, var target, var defined, var used) ->
+            case Reason.DiskOutdated(var name, var target, var defined, var used, var certain) ->
                     "%1$s would lose data: %2$s. `systole edit %1$s` corrects that"
-                            .formatted(name, new OutdatedDisk(target, defined, used).describe());
+                            .formatted(
+                                    name,
+                                    new OutdatedDisk(target, defined, used, certain).describe());
             case Reason.HostUnfit it ->
                     "%s can't run on %s: %s".formatted(it.resource(), it.node(), it.detail());
             case Reason.TooManyFailures(var name, var node, var count, var most) ->

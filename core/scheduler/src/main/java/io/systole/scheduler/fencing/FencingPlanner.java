@@ -14,6 +14,7 @@ import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.FencingRequests;
 import io.systole.scheduler.planning.Planning;
+import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -123,7 +124,18 @@ public final class FencingPlanner {
         Action fence = fencingRequests.require(node);
         if (assignment.of(node).isBeingEvacuated()) awaitEvacuation(node, fence);
         consequences.plan(node, fence);
+        if (assignment
+                .of(node)
+                .fencing()
+                .filter(it -> it.reason() == FencingReason.OfNode.FORGOTTEN)
+                .isPresent()) delayProbes(fence);
         return fence;
+    }
+
+    /// The result of any probe would erase the sign by which the next plan recognizes a forgotten peer.
+    private void delayProbes(Action fence) {
+        for (Action action : List.copyOf(draft.actions()))
+            if (action.isProbe()) draft.order(fence, action, OrderFlag.PLAIN);
     }
 
     /// Orders the fencing after the last step (`migrate_from`) of each live migration away from the node.

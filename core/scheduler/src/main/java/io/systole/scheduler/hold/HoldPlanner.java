@@ -1,5 +1,6 @@
 package io.systole.scheduler.hold;
 
+import io.systole.cib.status.ForeignGuest;
 import io.systole.scheduler.ban.BannedStarts;
 import io.systole.scheduler.ban.PlacementBans;
 import io.systole.scheduler.ban.UnfitTargets;
@@ -37,6 +38,12 @@ public final class HoldPlanner {
                     // The consequences of the holds.
                     ColocatedHolds::extend,
                     PlacementBans::extend);
+
+    private static final List<HoldPhase> GUARDS =
+            List.of(
+                    NeededResources::extendForForeignGuests,
+                    BannedStarts::extend,
+                    ColocatedHolds::extend);
 
     private final Situation situation;
     private final ConstraintIndex constraints;
@@ -77,6 +84,21 @@ public final class HoldPlanner {
         // was to escape the stop of a healthy clone instance, if that instance is now held.
         return EvacuationBeforeRecovery.withoutNeedless(
                 NodeShutdowns.withoutReleased(found.addedTo(review.holds())), situation);
+    }
+
+    /// Whether the hosts have reported something for which [#extendGuards] may restrict a plan.
+    public boolean hasGuards() {
+        return new BannedStarts(situation).exist()
+                || situation.nodes().stream()
+                        .anyMatch(it -> it.attribute(ForeignGuest.ATTRIBUTE).isPresent());
+    }
+
+    /// Like [#extendHolds], but with only the restrictions that guard data. These apply under the policy `pacemaker`, too.
+    public Holds extendGuards(ImpactAnalysis analysis) {
+        var review = review(analysis);
+        var found = PlanRestrictions.NONE;
+        for (HoldPhase phase : GUARDS) found = phase.extend(review, found);
+        return found.addedTo(review.holds());
     }
 
     /// Returns alternatives to the present holds, if some of them would keep a node from shutting down forever.

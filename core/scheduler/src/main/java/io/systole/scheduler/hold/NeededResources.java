@@ -24,6 +24,7 @@ import io.systole.scheduler.plan.PlannedInput;
 import io.systole.scheduler.replanning.PlanRestrictions;
 import io.systole.scheduler.replanning.PlanReview;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.storage.GuestStorage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -84,17 +85,25 @@ final class NeededResources {
 
     /// Returns the restrictions that this round has found so far, with the holds of this class added.
     static PlanRestrictions extend(PlanReview review, PlanRestrictions earlier) {
-        return earlier.withFixedPlacements(new NeededResources(review).findHolds());
+        return earlier.withFixedPlacements(
+                new NeededResources(review).findHolds(review.situation().primitives()));
     }
 
-    /// Examines every primitive, and holds what it needs. A newly held resource stays, too, so it is examined again.
-    private List<Hold> findHolds() {
+    /// Like [#extend], but only for the storage of guests outside the cluster, and for what that needs.
+    static PlanRestrictions extendForForeignGuests(PlanReview review, PlanRestrictions earlier) {
+        List<Primitive> held = review.holds().inPlace().stream().map(Hold::resource).toList();
+        return earlier.withFixedPlacements(new NeededResources(review).findHolds(held));
+    }
+
+    /// Holds what the guests outside the cluster and these primitives need. A newly held resource stays, too, so it is examined again.
+    private List<Hold> findHolds(List<Primitive> dependants) {
         var planned =
                 review.analysis().plan().chosen().stream().flatMap(it -> it.primitive().stream());
         // There is nothing to hold if the plan interrupts and demotes nothing.
         if (Stream.concat(planned, withImpossibleStop.stream())
                 .noneMatch(it -> goesDown(it, /* fromPromoted= */ true))) return List.of();
-        toExamine.addAll(situation.primitives());
+        holdForForeignGuests();
+        toExamine.addAll(dependants);
         while (!toExamine.isEmpty()) {
             Primitive dependant = toExamine.poll();
             Set<Node> nodes = remainsOn(dependant);
@@ -114,6 +123,16 @@ final class NeededResources {
                         endangered.forEachPrimitive(part -> hold(part, dependant, node));
         }
         return List.copyOf(newHolds.values());
+    }
+
+    /// Neither a shutdown nor a requested stop waits for such a guest. `systole stop` refuses instead.
+    private void holdForForeignGuests() {
+        for (Node node : situation.nodes())
+            if (!situation.of(node).shuttingDown())
+                for (GuestStorage it : GuestStorage.on(node, situation.runningOn(node)))
+                    if (review.running().canBeHeld(it.storage())
+                            && goesDown(it.storage(), /* fromPromoted= */ true))
+                        hold(it.storage(), new HoldReason.UsedByGuest(it.guest()));
     }
 
     /// Holds the last instance of a clone that a migrating resource is ordered after, if the migration's source has no
@@ -276,22 +295,26 @@ final class NeededResources {
                 .anyMatch(it -> situation.isActiveOn(it, node) && mustStopForRecovery(it, seen));
     }
 
+    private void hold(Primitive needed, Primitive dependant, Node node) {
+        boolean arrives =
+                isPlanned(dependant, Task.MIGRATE_FROM)
+                        && review.assignment().isOn(dependant, node);
+        hold(
+                needed,
+                new HoldReason.NeededBy(
+                        dependant, node, situation.of(dependant).isLocationUncertain(), arrives));
+    }
+
     /// Holds a needed resource, unless it is unhealthy, lacks its quorum or ticket (`mustStop`), or has to stop for a
     /// recovery or a shutdown. The first hold only fixes its node. If an earlier round's hold was not enough, the new one also keeps it
     /// running whatever its own dependencies do.
-    private void hold(Primitive needed, Primitive dependant, Node node) {
+    private void hold(Primitive needed, HoldReason reason) {
         if (!review.running().isHealthy(needed) || review.running().mustStop(needed)) return;
         if (mustStopForRecovery(needed, new HashSet<>())
                 || NodeShutdowns.isReleased(needed, review.holds())) return;
         boolean isHeld = review.holds().holdOf(needed).isPresent();
 
         var strength = isHeld ? Strength.KEEP_RUNNING : Strength.KEEP_NODE;
-        boolean arrives =
-                isPlanned(dependant, Task.MIGRATE_FROM)
-                        && review.assignment().isOn(dependant, node);
-        var reason =
-                new HoldReason.NeededBy(
-                        dependant, node, situation.of(dependant).isLocationUncertain(), arrives);
         newHolds.put(needed, review.running().hold(needed, strength, reason));
         goingDown.clear();
         toExamine.add(needed);

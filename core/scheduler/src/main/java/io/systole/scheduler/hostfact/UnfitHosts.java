@@ -35,6 +35,13 @@ public record UnfitHosts(
         defects = Collections.unmodifiableMap(new LinkedHashMap<>(defects));
     }
 
+    /// Returns the hosts for a VM that may migrate anywhere.
+    public static UnfitHosts onlyFor(StartBans bans) {
+        return bans.isEmpty()
+                ? NONE
+                : new UnfitHosts(Map.of(), /* areExcluded= */ false, bans, Optional.empty());
+    }
+
     public static List<String> forcedOn(Node home) {
         return List.of(home.attribute(FORCED).orElse("").split(",", -1));
     }

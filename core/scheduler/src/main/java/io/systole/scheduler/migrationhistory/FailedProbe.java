@@ -16,7 +16,8 @@ import java.util.function.Predicate;
 ///
 /// For example, db runs on node1 and its probe fails on node2. Pacemaker considers db active on both hosts, and stops it on both.
 /// But the failed probe doesn't mean that db runs on node2. So under `continuity` db keeps running on node1, and is stopped on
-/// node2 to be safe. If that stop fails too, node2 is fenced.
+/// node2 to be safe. If that stop fails too, node2 is fenced. So a probe that Pacemaker takes for "stopped", such as "not
+/// installed", is followed by no stop.
 public final class FailedProbe {
     private FailedProbe() {}
 

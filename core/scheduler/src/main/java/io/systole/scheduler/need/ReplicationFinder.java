@@ -55,6 +55,8 @@ public final class ReplicationFinder {
     /// The hosts on which it is being started or stopped, and so is expected to lack its link.
     private final List<NodeName> changing = new ArrayList<>();
 
+    private final List<NodeName> primaries = new ArrayList<>();
+
     /// The hosts that have the latest writes, or else those that may write.
     private final List<NodeName> writers;
 
@@ -108,7 +110,6 @@ public final class ReplicationFinder {
         List<NodeName> users =
                 vms.stream().flatMap(it -> hostOf(it, situation).stream()).map(Node::name).toList();
         expectedCopies = expectedCopies(situation, constraints);
-        var primaries = new ArrayList<NodeName>();
         var ahead = new ArrayList<NodeName>();
         for (Primitive instance : clone.primitives())
             for (Node node :
@@ -128,7 +129,8 @@ public final class ReplicationFinder {
                 DrbdReport report =
                         reportsOf.apply(node).get(parameters.getOrDefault("drbd_resource", name));
                 if (report != null) reports.put(node.name(), report);
-                if (isFenced(node, constraints)) continue;
+                if (isFenced(node, constraints)
+                        || (report != null && report.disk() == DrbdReport.Disk.INQUORATE)) continue;
                 if (report != null && report.isAhead()) ahead.add(node.name());
                 if (situation.of(instance).role() == Role.PROMOTED
                         || (situation.of(instance).failed() && users.contains(node.name())))
@@ -183,6 +185,7 @@ public final class ReplicationFinder {
                                 Collections.unmodifiableMap(copies),
                                 levels.get(3),
                                 vms.stream().map(Primitive::id).toList(),
+                                List.copyOf(primaries),
                                 clone.copies().promotedMax() > 1,
                                 Collections.unmodifiableMap(reports)))
                 .filter(it -> !it.current().isEmpty());
@@ -208,6 +211,7 @@ public final class ReplicationFinder {
             case CLIENT -> Optional.empty();
             case CURRENT -> Optional.of(Copy.CURRENT);
             case BEHIND -> Optional.of(Copy.BEHIND);
+            case INQUORATE -> Optional.of(Copy.DISCONNECTED);
             case FAILED -> Optional.of(Copy.DISK_FAILED);
         };
     }

@@ -2,6 +2,7 @@ package io.systole.scheduler.observe;
 
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.ForeignGuest;
 import io.systole.cib.status.HostFact;
 import io.systole.model.AgentName;
 import io.systole.model.Behavior;
@@ -26,6 +27,7 @@ import io.systole.scheduler.service.ServiceHealth;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.situation.UncertainVmFinder;
+import io.systole.scheduler.storage.GuestStorage;
 import io.systole.scheduler.storage.Replication;
 import io.systole.scheduler.storage.StorageOutage;
 import io.systole.scheduler.storage.StoragePaths;
@@ -166,6 +168,26 @@ public final class Observation {
         return situation.primitives().stream()
                 .flatMap(vm -> UncertainVmFinder.stray(situation, vm).stream())
                 .sorted(Comparator.comparing(StrayGuest::runsTwice).reversed())
+                .toList();
+    }
+
+    /// Returns the guests that a host reports beside the cluster's VMs.
+    public List<ForeignGuest> foreignGuests(NodeName host) {
+        return situation
+                .inventory()
+                .node(host.value())
+                .filter(it -> situation.of(it).online())
+                .flatMap(it -> it.attribute(ForeignGuest.ATTRIBUTE))
+                .map(ForeignGuest::parse)
+                .orElse(List.of());
+    }
+
+    /// Returns the storage resources that run on the host, and that such a guest may use.
+    public List<String> storageBeneath(ForeignGuest guest, NodeName host) {
+        return situation.inventory().node(host.value()).stream()
+                .flatMap(it -> GuestStorage.on(it, situation.runningOn(it)).stream())
+                .filter(it -> it.guest().equals(guest))
+                .map(it -> it.storage().baseId())
                 .toList();
     }
 

@@ -77,6 +77,8 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
                             .formatted(job.describe(), node, job.abortCommand());
             case HoldReason.AwaitsStorage(var outage) -> outage.describe();
             case HoldReason.LastCopy(var replication, _) -> replication.describe();
+            case HoldReason.UsedByGuest(var guest) ->
+                    guest.describe(node.name()) + ", and needs it";
             case HoldReason.GivesWay(var work) -> work.describe() + " comes before its migration";
             case HoldReason.Plain.DRAIN_STAY -> node + " is drained, and on-drain is stay";
             case HoldReason.Plain.CANCELLED -> "its migration was cancelled";

@@ -1,6 +1,7 @@
 package io.systole.scheduler.placement;
 
 import io.systole.cib.status.DiskJob;
+import io.systole.cib.status.ForeignGuest;
 import io.systole.scheduler.hostfact.MemoryShortfall;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -61,6 +62,9 @@ public sealed interface HoldReason {
     /// @param keepsRole whether a promoted copy also stays promoted
     record LastCopy(Replication replication, boolean keepsRole) implements HoldReason {}
 
+    /// A guest outside the cluster has a disk on it.
+    record UsedByGuest(ForeignGuest guest) implements HoldReason {}
+
     /// Its migration is left for a later transition.
     record GivesWay(UrgentWork work) implements HoldReason {}
 
@@ -98,6 +102,7 @@ public sealed interface HoldReason {
                     AwaitsJob _,
                     AwaitsStorage _,
                     LastCopy _,
+                    UsedByGuest _,
                     GivesWay _,
                     Plain _ ->
                     Optional.empty();

@@ -17,11 +17,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// The actions of a plan that the controller gets only in a later transition, because it decides nothing else while one lasts. They
-/// wait for the service of a VM ([AwaitedServices]), for their turn to boot ([BootQueue]), or for the hosts that are still booting
-/// after `systole shutdown`.
+/// wait for the service of a VM ([AwaitedServices]), for their turn to boot ([BootQueue]), for the examination of a VM's images ([AwaitedImages]), or for the hosts
+/// that are still booting after `systole shutdown`.
 public final class DeferredActions {
     private final AwaitedServices services;
     private final Map<PlannedAction, BootWait> queued;
+    private final boolean awaitsImages;
     private final Set<PlannedAction> all = new LinkedHashSet<>();
 
     /// @param plan that of the analysis, perhaps with further orders
@@ -41,8 +42,13 @@ public final class DeferredActions {
         }
         queued = BootQueue.of(plan, situation, all);
         all.addAll(queued.keySet());
+        awaitsImages = all.addAll(AwaitedImages.of(plan, situation, all));
         // The dependants of a boot that is certain stop at once, so that they don't delay it.
         all.addAll(Deferral.of(all, plan, analysis, analysis::isDisplaced));
+    }
+
+    public boolean awaitsImages() {
+        return awaitsImages;
     }
 
     public Set<PlannedAction> actions() {

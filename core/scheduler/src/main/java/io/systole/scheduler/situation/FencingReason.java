@@ -39,6 +39,7 @@ public sealed interface FencingReason {
     enum OfNode implements FencingReason {
         UNEXPECTEDLY_DOWN("peer is unexpectedly down"),
         NEVER_SEEN("peer has not been seen by the cluster"),
+        FORGOTTEN("peer left before the cluster knew what runs there"),
         REJECTED("peer failed Pacemaker membership criteria"),
         REQUESTED("fencing was requested"),
         LEFT_MEMBERSHIP("peer is no longer part of the cluster"),

@@ -5,6 +5,7 @@ import io.systole.cib.status.DiskJob;
 import io.systole.cib.status.HostFact;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.model.Behavior;
+import io.systole.model.ForeignText;
 import io.systole.scheduler.hostfact.StartBans;
 import io.systole.scheduler.hostfact.UnfitHosts;
 import io.systole.scheduler.inventory.Node;
@@ -95,7 +96,7 @@ final class HostFacts {
     /// Returns the hosts that can't run the VM. A host on which the VM runs without a failure is never among them. If the
     /// operator has used `--force`, only the bans on starts remain.
     UnfitHosts unfit(Primitive vm) {
-        if (!builder.follows(Behavior.AVOID_UNFIT_HOSTS)) return UnfitHosts.NONE;
+        if (!builder.follows(Behavior.AVOID_UNFIT_HOSTS)) return UnfitHosts.onlyFor(startBans(vm));
         UnfitHosts certain = defective(vm);
         if (!canHaveFacts(vm) || builder.of(vm).active.stream().anyMatch(it -> isForced(vm, it)))
             return certain;
@@ -115,9 +116,7 @@ final class HostFacts {
             return UnfitHosts.NONE;
         var activity = builder.of(vm);
         List<Node> currentHosts = activity.failed ? List.of() : activity.active;
-        if (currentHosts.stream().anyMatch(it -> isForced(vm, it)))
-            return new UnfitHosts(
-                    /* defects= */ Map.of(), /* areExcluded= */ false, bans, Optional.empty());
+        if (currentHosts.stream().anyMatch(it -> isForced(vm, it))) return UnfitHosts.onlyFor(bans);
         var defects = new LinkedHashMap<Node, List<HostFact.Unfit>>();
         for (Report report : reportsAbout(vm))
             if (report.fact() instanceof HostFact.Unfit it
@@ -153,9 +152,11 @@ final class HostFacts {
     /// unavailable. Single hosts are banned only for a definition that Systole manages. Only such a definition has a
     /// current version, and is repaired without an operator.
     private StartBans startBans(Primitive vm) {
+        if (!canHaveFacts(vm)) return StartBans.NONE;
+        Map<Node, String> others = otherBans(vm);
         Optional<String> disks = vm.meta(OutdatedDisk.ATTRIBUTE);
         boolean isManaged = vm.meta(DefinitionVersion.ATTRIBUTE).isPresent();
-        if ((disks.isEmpty() && !isManaged) || !canHaveFacts(vm)) return StartBans.NONE;
+        if (disks.isEmpty() && !isManaged && others.isEmpty()) return StartBans.NONE;
         var hosts = new LinkedHashMap<Node, HostFact.Unfit>();
         if (isManaged) {
             for (Report report : reportsAbout(vm))
@@ -174,7 +175,42 @@ final class HostFacts {
                                 new HostFact.Unfit(
                                         vm.id(), HostFact.Defect.DEFINITION_OUTDATED, ""));
         }
-        return new StartBans(disks.map(OutdatedDisk::parse).orElse(List.of()), hosts);
+        return new StartBans(disks.map(OutdatedDisk::parse).orElse(List.of()), hosts, others);
+    }
+
+    /// Bans the hosts on which a start would find old disks, or would make a second guest.
+    private Map<Node, String> otherBans(Primitive vm) {
+        var bans = new LinkedHashMap<Node, String>();
+        Optional<String> diskHost = diskHost(vm);
+        if (diskHost.isPresent())
+            for (Node host : builder.inventoryBuilder.nodes())
+                if (!host.name().isSame(diskHost.get()))
+                    bans.put(
+                            host,
+                            "only %s has its current disks, which only a live migration copies"
+                                    .formatted(ForeignText.name(diskHost.get())));
+        // With that behavior such a VM counts as running.
+        if (!builder.follows(Behavior.RESPECT_STRAY_GUESTS))
+            for (RunningReport report : running(vm)) {
+                builder.inventoryBuilder.ruleChanges().at(report.fact().expiry());
+                for (Node host : builder.inventoryBuilder.nodes())
+                    if (host != report.host() || report.fact().isHidden())
+                        bans.put(host, "its guest still runs on " + report.host());
+            }
+        return bans;
+    }
+
+    /// Returns the last host of a VM whose migrations copy its disks. The note outlasts the fencing of that host.
+    private Optional<String> diskHost(Primitive vm) {
+        Optional<String> noted = vm.meta(StartBans.DISK_HOST);
+        if ((noted.isEmpty() && !builder.follows(Behavior.AVOID_UNFIT_HOSTS))
+                || !StartBans.copiesDisks(
+                        builder.inventoryBuilder.parameters(vm, Optional.empty())))
+            return Optional.empty();
+        List<Node> active = builder.of(vm).active;
+        return active.size() == 1 && !builder.of(vm).failed
+                ? Optional.of(active.getFirst().name().value())
+                : noted.or(() -> active.stream().findFirst().map(it -> it.name().value()));
     }
 
     /// Whether the operator has overridden the defects with `--force`, which lists the VM in an attribute of its host.

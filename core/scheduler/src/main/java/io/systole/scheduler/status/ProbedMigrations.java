@@ -192,13 +192,10 @@ final class ProbedMigrations {
         var activity = builder.of(resource);
         // If no uncertain migration concerns this node, only a failed probe may need a correction.
         if (place.isEmpty()) {
-            // With on-fail=ignore a failed stop counts as done. A further stop would fail again,
-            // and so on forever.
-            boolean isIgnoredStopFailure =
-                    activity.failureIgnored
-                            && onFail == OnFail.IGNORE
-                            && activity.role == Role.STOPPED;
-            if (isIgnoredStopFailure
+            // Where the history already counts as stopped, a stop would only be a risk. For
+            // example,
+            // on a node that lacks the agent it would fail, and the node would be fenced.
+            if (!activity.role.above(Role.STOPPED)
                     || onFail == OnFail.BLOCK
                     || !isOnlyFailedProbe(resource, node.node)) return onFail;
             // Only a failed probe suggests that it runs here, and it is known to run elsewhere. It

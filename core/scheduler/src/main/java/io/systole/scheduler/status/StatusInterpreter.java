@@ -156,6 +156,15 @@ final class StatusInterpreter {
                 .recheckAt()
                 .ifPresent(at -> inventoryBuilder.changes().at(Instant.ofEpochSecond(at)));
         assessment.fencing().ifPresent(demand -> builder.fencing.request(node.node, demand));
+        var options = inventoryBuilder.options();
+        if (!node.online
+                && !node.pending
+                && !node.shuttingDown
+                && options.fencingEnabled()
+                && options.startupFencing()
+                && builder.follows(Behavior.FENCE_FORGOTTEN_PEER)
+                && ForgottenPeers.includes(inventoryBuilder.cib(), state))
+            builder.fencing.request(node.node, FencingReason.OfNode.FORGOTTEN);
         if (!node.online || node.shuttingDown) node.recordScore = Score.MINUS_INFINITY;
     }
 

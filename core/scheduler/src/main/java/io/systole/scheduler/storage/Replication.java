@@ -14,6 +14,7 @@ import java.util.Map;
 /// @param copies by host. At least one is current or diverged
 /// @param bestScore the score by which the agent reports current data
 /// @param vms the VMs that have their disks on it
+/// @param primaries the hosts on which it is promoted
 /// @param hasTwoPrimaries whether it may be promoted on more than one host
 /// @param reports by host; scores stand in for those that are missing
 public record Replication(
@@ -21,6 +22,7 @@ public record Replication(
         Map<NodeName, Copy> copies,
         int bestScore,
         List<String> vms,
+        List<NodeName> primaries,
         boolean hasTwoPrimaries,
         Map<NodeName, DrbdReport> reports) {
     /// Begins the id of a constraint by which DRBD's fence handler forbids the promotion of old data.
@@ -86,6 +88,7 @@ public record Replication(
         return reports.entrySet().stream()
                 .filter(it ->
                         it.getValue().fencing() == DrbdReport.Fencing.NONE
+                                || it.getValue().fencing() == DrbdReport.Fencing.BROKEN
                                 || (hasTwoPrimaries
                                         && it.getValue().fencing() == DrbdReport.Fencing.RESOURCE))
                 .map(Map.Entry::getKey)

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The programs that `command:NAME` runs. Their exit codes and output are those of the Monitoring Plugins.
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
 public record CheckPrograms(Path directory, int owner, List<String> launcher) {
     private static final int WRITABLE_BY_OTHERS = 0022;
     private static final int LONGEST_OUTPUT = 64 * 1024;
+
+    /// The shell and the plugins also exit with 2 for these, which say nothing about the service.
+    private static final Pattern OWN_FAULT = Pattern.compile("[Ss]yntax error|Invalid hostname");
 
     public static CheckPrograms ofThisHost() {
         return new CheckPrograms(
@@ -112,7 +116,10 @@ public record CheckPrograms(Path directory, int owner, List<String> launcher) {
         return switch (process.exitValue()) {
             case 0 -> CheckResult.PASSED;
             case 1 -> CheckResult.degraded(text);
-            case 2 -> CheckResult.failed(text);
+            case 2 ->
+                    OWN_FAULT.matcher(text).find()
+                            ? CheckResult.notChecked(text)
+                            : CheckResult.failed(text);
             default -> CheckResult.notChecked(text);
         };
     }

@@ -19,9 +19,17 @@ import java.util.regex.Pattern;
 
 /// QEMU's guest agent in one guest, which root reaches by `virsh`.
 ///
+/// Each question is a `qemu-agent-command` with a timeout, although libvirt then marks the domain as tainted. Other commands, such as
+/// `virsh domtime`, wait for ever on a dead guest whose agent has answered before, and block all later questions.
+///
 /// @param uri empty for the default of `virsh`
 public record GuestAgent(Programs programs, GuestKind kind, String uri, String domain) {
     private static final Duration LIMIT = Duration.ofSeconds(15);
+
+    /// If another program waits for the agent, libvirt refuses a question after 30 s, and names the call of that program.
+    private static final Duration LIMIT_BEHIND_OTHERS = Duration.ofSeconds(45);
+
+    private static final Pattern HELD_BY_OTHER = Pattern.compile("held by agent=(\\w+)");
     private static final String SILENT = "the guest agent does not answer: ";
 
     public enum State {
@@ -35,17 +43,27 @@ public record GuestAgent(Programs programs, GuestKind kind, String uri, String d
 
     /// Runs a command for the domain. The output of the result includes the errors.
     public Programs.Result virsh(String... arguments) throws ToolException {
+        return virsh(LIMIT, arguments);
+    }
+
+    private Programs.Result virsh(Duration limit, String... arguments) throws ToolException {
         var command = new ArrayList<>(List.of("virsh", "--quiet"));
         if (!uri.isEmpty()) command.addAll(List.of("--connect", uri));
         command.addAll(List.of(arguments));
         command.addAll(List.of("--domain", domain));
-        Programs.Result result = programs.run(LIMIT, command);
+        Programs.Result result = programs.run(limit, command);
         return new Programs.Result(
                 result.exitCode(), (result.output() + " " + result.errors()).strip(), "");
     }
 
     private Programs.Result ask(String command, String arguments) throws ToolException {
+        return ask(LIMIT, command, arguments);
+    }
+
+    private Programs.Result ask(Duration limit, String command, String arguments)
+            throws ToolException {
         return virsh(
+                limit,
                 "qemu-agent-command",
                 "--timeout",
                 "5",
@@ -69,12 +87,11 @@ public record GuestAgent(Programs programs, GuestKind kind, String uri, String d
         try {
             CheckResult ping = ping();
             if (!ping.hasPassed()) return ping;
-            long now = Instant.now().getEpochSecond();
-            Matcher time = Pattern.compile("Time: (\\d{1,12})").matcher(virsh("domtime").output());
-            // virsh sets whole seconds, which would set a clock back that is less than a second
-            // behind.
-            if (time.matches() && Long.parseLong(time.group(1)) < now - 1)
-                virsh("domtime", "--now");
+            String nanoseconds = member(ask("guest-get-time", "").output(), "return");
+            // A smaller difference may be only the time that `virsh` takes.
+            if (nanoseconds.matches("\\d{1,19}")
+                    && Double.parseDouble(nanoseconds) / 1e9 <= Instant.now().getEpochSecond() - 2)
+                ask("guest-set-time", "\"time\":" + Instant.now().toEpochMilli() * 1_000_000);
             return run("/etc/systole/after-migration", /* isOptional= */ true);
         } catch (ToolException failure) {
             return CheckResult.notChecked(String.valueOf(failure.getMessage()));
@@ -164,36 +181,47 @@ public record GuestAgent(Programs programs, GuestKind kind, String uri, String d
         return value.find() ? value.group(1) : "";
     }
 
-    /// Asks for the time, because a raw command would make libvirt mark the domain as tainted.
-    ///
-    /// @throws IOException if libvirt does not say, as while the agent is at work for another
+    /// @throws IOException if libvirt does not say, as while it saves the guest
     public State state() throws IOException {
         try {
-            Programs.Result time = virsh("domtime");
-            if (time.exitCode() == 0
-                    || time.output().matches("(?s).*agent is not (configured|connected).*"))
+            Programs.Result status = ask(LIMIT_BEHIND_OTHERS, "guest-fsfreeze-status", "");
+            String text = status.output();
+            if (hasAnswered(status))
+                return text.contains("\"frozen\"") ? State.FROZEN : State.UNREMARKABLE;
+            if (text.matches("(?s).*agent is not (configured|connected).*"))
                 return State.UNREMARKABLE;
-            if (time.output().contains("agent is not responding")) return State.SILENT;
-            if (!time.output().contains("guest-get-time")) throw new IOException(time.output());
-            return ask("guest-fsfreeze-status", "").output().contains("\"thawed\"")
-                    ? State.UNREMARKABLE
-                    : State.FROZEN;
+            Matcher other = HELD_BY_OTHER.matcher(text);
+            if (other.find())
+                return other.group(1).matches(".*(Freeze|Snapshot).*")
+                        ? State.FROZEN
+                        : State.SILENT;
+            if (isSilent(status)) return State.SILENT;
+            throw new IOException(text);
         } catch (ToolException failure) {
             throw new IOException(failure.getMessage(), failure);
         }
     }
 
-    /// Like [#state], it does not taint the domain. An agent that refuses the question is alive.
     public CheckResult signOfLife() {
         try {
-            Programs.Result time = virsh("domtime");
-            if (time.exitCode() == 0 || time.output().contains("guest-get-time"))
-                return CheckResult.PASSED;
-            return time.output().contains("agent is not responding")
-                    ? CheckResult.failed(SILENT + time.output())
-                    : CheckResult.notChecked(time.output());
+            Programs.Result ping = ask("guest-ping", "");
+            if (hasAnswered(ping)) return CheckResult.PASSED;
+            return isSilent(ping)
+                    ? CheckResult.failed(SILENT + ping.output())
+                    : CheckResult.notChecked(ping.output());
         } catch (ToolException failure) {
             return CheckResult.notChecked(String.valueOf(failure.getMessage()));
         }
+    }
+
+    /// An agent that refuses the question is alive.
+    private static boolean hasAnswered(Programs.Result result) {
+        return result.exitCode() == 0
+                || result.output().contains("unable to execute QEMU agent command");
+    }
+
+    /// The second text is that of libvirt 11.2 and later.
+    private static boolean isSilent(Programs.Result result) {
+        return result.output().matches("(?s).*agent (is not responding|command timed out).*");
     }
 }

@@ -25,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
@@ -44,7 +45,7 @@ final class HttpProbe {
     private static final List<String> AUTHORITIES =
             List.of(
                     "/etc/ssl/certs/ca-certificates.crt",
-                    "/etc/pki/tls/certs/ca-bundle.crt",
+                    "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
                     "/etc/ssl/ca-bundle.pem");
 
     private record Trust(FileTime modified, SSLSocketFactory sockets) {}
@@ -73,6 +74,9 @@ final class HttpProbe {
                                 socket, page.host(), page.port(), /* autoClose= */ true)) {
             SSLParameters parameters = secure.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            // By itself, Java sends no name that lacks a dot.
+            if (page.host().matches("[a-zA-Z][a-zA-Z0-9-]*[a-zA-Z0-9]"))
+                parameters.setServerNames(List.of(new SNIHostName(page.host())));
             secure.setSSLParameters(parameters);
             return get(secure, page);
         } catch (SSLHandshakeException failure) {
@@ -150,10 +154,13 @@ final class HttpProbe {
                 isChunked |= header.startsWith("transfer-encoding:") && header.endsWith("chunked");
             }
         } while (status / 100 == 1);
-        // 429 means too many requests.
+        // A server that redirects, refuses or limits its clients is alive. So is one whose
+        // maintenance page or rate limit answers 503.
         if (status / 100 != 2)
             return new CheckResult(
-                    status == 429 ? CheckResult.Outcome.DEGRADED : CheckResult.Outcome.FAILED,
+                    status < 500 || status == 503
+                            ? CheckResult.Outcome.DEGRADED
+                            : CheckResult.Outcome.FAILED,
                     "HTTP status " + status);
         if (status == 204) return CheckResult.PASSED;
         if (isChunked)

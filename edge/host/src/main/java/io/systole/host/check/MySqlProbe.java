@@ -8,9 +8,12 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -20,6 +23,7 @@ final class MySqlProbe {
     private static final int OK = 0;
     private static final int MORE_DATA = 1;
     private static final int OTHER_METHOD = 0xFE;
+    private static final int END_OF_PART = 0xFE;
     private static final int ERROR = 0xFF;
     private static final int PROTOCOL_VERSION = 10;
     private static final int LONGEST_PACKET = 4096;
@@ -31,17 +35,22 @@ final class MySqlProbe {
     /// thread, the account's limits, and offline mode.
     private static final Set<Integer> BUSY = Set.of(1040, 1041, 1053, 1129, 1135, 1203, 1226, 3032);
 
+    private final Socket socket;
     private final DataInputStream in;
     private final OutputStream out;
     private int sequence;
 
     MySqlProbe(Socket socket) throws IOException {
+        this.socket = socket;
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), 256));
         out = socket.getOutputStream();
     }
 
-    CheckResult run(Optional<String> user) throws IOException {
+    /// @param patience for each answer after the greeting
+    /// @throws SocketTimeoutException if the server has greeted, and so is alive, but delays the login
+    CheckResult run(Optional<String> user, Duration patience) throws IOException {
         byte[] answer = read();
+        socket.setSoTimeout((int) patience.toMillis());
         if (type(answer) == PROTOCOL_VERSION) answer = logIn(user.orElse("systole"));
         else if (type(answer) != ERROR) throw unknown();
         if (type(answer) == ERROR) {
@@ -89,14 +98,42 @@ final class MySqlProbe {
     }
 
     private CheckResult query() throws IOException {
-        command("\3SELECT 1");
-        // The number of columns, the column, a mark, the row, and a mark.
-        for (int packet = 0; packet < 5; packet++) {
-            byte[] answer = read();
-            if (type(answer) == ERROR) return CheckResult.degraded(message(answer));
-            if (packet == 3 && !Arrays.equals(answer, new byte[] {1, '1'})) throw unknown();
+        try {
+            if (!rows("SELECT 1").equals(List.of("\1" + "1"))) throw unknown();
+            // A Galera node without its cluster answers that, too, but refuses each table.
+            List<String> galera =
+                    rows(
+                            "SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_provider_name', 'wsrep_ready')");
+            return galera.stream().anyMatch(it -> it.endsWith("Galera"))
+                            && galera.stream().anyMatch(it -> it.endsWith("OFF"))
+                    ? CheckResult.degraded("the Galera node is not ready")
+                    : CheckResult.PASSED;
+        } catch (Refusal refusal) {
+            return CheckResult.degraded(String.valueOf(refusal.getMessage()));
+        } catch (SocketTimeoutException late) {
+            return CheckResult.degraded("it accepts the login, but does not answer a query");
         }
-        return CheckResult.PASSED;
+    }
+
+    /// Returns each row as its packet, in which a byte with the length precedes each value.
+    private List<String> rows(String query) throws IOException {
+        command("\3" + query);
+        var rows = new ArrayList<String>();
+        // The number of columns, the columns, a mark, the rows, and a mark.
+        for (int marks = 0, packets = 0; marks < 2; packets++) {
+            byte[] answer = read();
+            if (type(answer) == ERROR) throw new Refusal(message(answer));
+            if (packets > 10) throw unknown();
+            if (type(answer) == END_OF_PART) marks++;
+            else if (marks == 1) rows.add(new String(answer, UTF_8));
+        }
+        return rows;
+    }
+
+    private static final class Refusal extends IOException {
+        Refusal(String message) {
+            super(message);
+        }
     }
 
     private void command(String text) throws IOException {

@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +37,11 @@ public final class ServiceProber {
         }
     }
 
+    private static final CheckResult DELAYS_LOGINS =
+            CheckResult.degraded(
+                    "it greets, but delays the login, so it is asked less often. Check it with an account, as mysql://USER@HOST");
+
+    private final LoginBackoff backoff = new LoginBackoff();
     private final CheckPrograms programs;
     private final Supplier<HostSlowness> slowness;
 
@@ -102,6 +108,7 @@ public final class ServiceProber {
 
     private CheckResult connect(ServiceCheck.Connection server, Duration limit)
             throws InterruptedException {
+        if (backoff.isPaused(server, Instant.now())) return DELAYS_LOGINS;
         InetAddress[] addresses;
         try {
             addresses = resolve(server.host()).get(limit.toMillis() / 2, TimeUnit.MILLISECONDS);
@@ -112,7 +119,7 @@ public final class ServiceProber {
             return switch (server) {
                 case ServiceCheck.Tcp _ -> CheckResult.PASSED;
                 case ServiceCheck.Http it -> HttpProbe.run(socket, it);
-                case ServiceCheck.MySql it -> new MySqlProbe(socket).run(it.user());
+                case ServiceCheck.MySql it -> logIn(socket, it, limit.dividedBy(2));
                 case ServiceCheck.PostgreSql it -> PostgreSqlProbe.run(socket, it.user());
             };
         } catch (EOFException closed) {
@@ -126,6 +133,18 @@ public final class ServiceProber {
         } catch (IOException failure) {
             return CheckResult.failed(
                     Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+        }
+    }
+
+    private CheckResult logIn(Socket socket, ServiceCheck.MySql server, Duration patience)
+            throws IOException {
+        try {
+            CheckResult result = new MySqlProbe(socket).run(server.user(), patience);
+            backoff.answered(server);
+            return result;
+        } catch (SocketTimeoutException late) {
+            backoff.delayed(server, Instant.now());
+            return DELAYS_LOGINS;
         }
     }
 

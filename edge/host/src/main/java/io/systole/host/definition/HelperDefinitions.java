@@ -12,6 +12,8 @@ import io.systole.host.protocol.HelperRequest;
 import io.systole.host.protocol.RootHelper;
 import io.systole.model.NodeName;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -56,6 +58,18 @@ public final class HelperDefinitions implements DefinitionHelper {
         return helper.run(new HelperRequest.Images(token(), names(witnesses), vm, current)).stream()
                 .flatMap(it -> OutdatedDisk.parse(it).stream())
                 .toList();
+    }
+
+    @Override
+    public NewerDisks findNewerImages(List<String> vms) throws IOException {
+        var disks = new LinkedHashMap<String, List<OutdatedDisk>>();
+        var errors = new ArrayList<String>();
+        for (String line : helper.run(new HelperRequest.Newer(token(), vms))) {
+            String[] words = (line + " ").split(" ", 2);
+            if (words[0].equals("*")) errors.add(words[1].strip());
+            else disks.put(words[0], OutdatedDisk.parse(words[1].strip()));
+        }
+        return new NewerDisks(disks, errors);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.systole.control.guest.definition.DomainComparison;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// Compares libvirt definitions, and keeps the latest result for each domain, because the comparison is asked for each second.
 /// Thread-safe.
@@ -30,7 +31,11 @@ public final class ComparisonCache {
                                         defined,
                                         other,
                                         DomainComparison.images(defined),
-                                        DomainComparison.between(defined, other)));
+                                        Stream.concat(
+                                                        DomainComparison.between(defined, other)
+                                                                .stream(),
+                                                        DomainComparison.mirrors(other).stream())
+                                                .toList()));
     }
 
     public void clear() {

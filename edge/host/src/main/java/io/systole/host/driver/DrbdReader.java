@@ -47,6 +47,10 @@ public final class DrbdReader {
     private static final Pattern FENCING =
             Pattern.compile("\\sfencing\\s+resource|\\squorum\\s+(majority|all|\\d)");
 
+    /// Stands for the handler that reads the disk states in `/proc/drbd`, where DRBD 9 has none.
+    private static final String OLD_HANDLER = "old-handler";
+
+    private boolean isDrbd9;
     private List<String> states = List.of();
     private List<DrbdReport> reports = List.of();
     private final HostSystem host;
@@ -61,11 +65,9 @@ public final class DrbdReader {
         // The tools would try to load the module.
         if (!FileErrors.exists(host.root().resolve("proc/drbd"))) return List.of();
         // DRBD 8.4 shows its states there, so no tool has to run while they stay the same.
-        List<String> present =
-                STATES.matcher(Files.readString(host.root().resolve("proc/drbd")))
-                        .results()
-                        .map(MatchResult::group)
-                        .toList();
+        String text = Files.readString(host.root().resolve("proc/drbd"));
+        List<String> present = STATES.matcher(text).results().map(MatchResult::group).toList();
+        isDrbd9 = present.isEmpty() && text.startsWith("version: 9");
         if (isFresh || present.isEmpty() || !present.equals(states)) reports = askTools(isFresh);
         states = present;
         return reports;
@@ -160,6 +162,7 @@ public final class DrbdReader {
     }
 
     private static Disk disk(Entry device) {
+        if (device.value("quorum").equals("no")) return Disk.INQUORATE;
         return switch (device.value("disk")) {
             case "UpToDate" -> Disk.CURRENT;
             case "Diskless" -> device.value("client").equals("yes") ? Disk.CLIENT : Disk.FAILED;
@@ -180,6 +183,9 @@ public final class DrbdReader {
                                             LIMIT,
                                             List.of("drbdadm", "dump-xml", "all"))
                                     .replaceAll(
+                                            "(?m)value=\".*/crm-fence-peer\\.sh\\b.*\"/>$",
+                                            "value=\"" + OLD_HANDLER + "\"/>")
+                                    .replaceAll(
                                             "(?m)value=\"(?![\\w-]*\"/>$).*\"/>$",
                                             "value=\"text\"/>"),
                             "DRBD's configuration");
@@ -192,11 +198,15 @@ public final class DrbdReader {
         }
     }
 
-    private static Fencing fencing(Stream<Element> sections) {
+    private Fencing fencing(Stream<Element> sections) {
         var options = new HashMap<String, String>();
         sections.flatMap(Element::selfAndDescendants)
                 .filter(it -> it.is("option"))
                 .forEach(it -> options.put(it.attribute("name", ""), it.attribute("value", "")));
+        if (isDrbd9
+                && OLD_HANDLER.equals(options.get("fence-peer"))
+                && options.getOrDefault("fencing", "").startsWith("resource"))
+            return Fencing.BROKEN;
         if (!options.getOrDefault("quorum", "off").equals("off")) return Fencing.QUORUM;
         if (!options.containsKey("fence-peer")) return Fencing.NONE;
         return switch (options.getOrDefault("fencing", "")) {

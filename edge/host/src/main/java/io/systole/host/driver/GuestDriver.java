@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /// The root helper's access to one hypervisor of this host. Implementations are thread-safe.
 ///
@@ -76,6 +77,10 @@ public interface GuestDriver {
     ///
     /// @param resources the cluster's VMs, by domain name
     List<ListedDomain> list(Map<String, String> resources) throws IOException;
+
+    /// Returns the running guests that have other names than these, each with the sources of its disks. If those can't be read, it has
+    /// one source that is no path. This starts no process while nothing changes.
+    Map<String, List<String>> others(Set<String> known) throws IOException;
 
     /// Compares the running guests with their definitions.
     ///

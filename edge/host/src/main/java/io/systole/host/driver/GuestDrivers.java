@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -109,6 +111,16 @@ public final class GuestDrivers {
                 if (!HostSystem.isNotInstalled(failure)) throw failure;
             }
         return domains;
+    }
+
+    /// Returns the running guests that belong to none of these VMs, by name, each with the sources of its disks.
+    public SortedMap<String, List<String>> others(List<Guest> vms) throws IOException {
+        Set<String> known = resourcesByDomain(vms.stream().map(this::find).toList()).keySet();
+        var guests = new TreeMap<>(xl.others(known));
+        for (String uri : List.of("qemu:///system", "xen:///system"))
+            guests.putAll(libvirt.computeIfAbsent(uri, this::libvirtDriver).others(known));
+        guests.remove("Domain-0");
+        return guests;
     }
 
     /// Returns the load of the first hypervisor that has any: a host runs Xen or QEMU. Each gets the names of all VMs, because

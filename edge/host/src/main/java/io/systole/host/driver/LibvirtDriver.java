@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.systole.cib.document.Element;
 import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.HostUse;
 import io.systole.control.guest.migration.Hypervisor.Guest;
 import io.systole.control.guest.xen.XenDomain.State;
 import io.systole.host.driver.LibvirtGuests.RunningDomain;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -155,6 +157,27 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
             throw new IOException(
                     "virsh: " + answer.errors().lines().findFirst().orElse("no list"));
         return lists;
+    }
+
+    @Override
+    public Map<String, List<String>> others(Set<String> known) throws IOException {
+        List<String> names =
+                runDirectory.domains().stream().filter(it -> !known.contains(it)).toList();
+        if (names.isEmpty()) return Map.of();
+        LibvirtGuests.Answer answer = guests.running(uri, names);
+        var found = new HashMap<String, List<String>>();
+        answer.unreadable().keySet().forEach(it -> found.put(it, List.of("unknown")));
+        answer.running()
+                .forEach((name, it) -> {
+                    if (!it.state().startsWith("shut off"))
+                        found.put(
+                                name,
+                                it.xml().uses().stream()
+                                        .filter(use -> use.role() != HostUse.Role.BRIDGE)
+                                        .map(HostUse::source)
+                                        .toList());
+                });
+        return found;
     }
 
     @Override

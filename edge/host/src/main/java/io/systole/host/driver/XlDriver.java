@@ -130,15 +130,7 @@ final class XlDriver implements GuestDriver {
     /// `XenDomainMonitor` reports paused domains, and looks for leftovers among them.
     @Override
     public synchronized Inspection inspect(Map<String, Definition> defined) throws IOException {
-        Instant now = clock.instant();
-        Set<String> records = domainRecords();
-        if (!disksAskedFor.containsAll(defined.keySet())
-                || !records.equals(recordsWhenAsked)
-                || Duration.between(disksAskedAt, now).abs().compareTo(DISKS_MAX_AGE) >= 0) {
-            disks = readDisks();
-            disksAskedAt = now;
-            recordsWhenAsked = records;
-        }
+        updateDisks(domainRecords(), /* isDue= */ !disksAskedFor.containsAll(defined.keySet()));
         disksAskedFor = Set.copyOf(defined.keySet());
         var guests = new LinkedHashMap<String, InspectedGuest>();
         defined.forEach((domain, definition) -> {
@@ -153,6 +145,27 @@ final class XlDriver implements GuestDriver {
                                 /* xml= */ Optional.empty()));
         });
         return new Inspection(guests, Map.of());
+    }
+
+    @Override
+    public synchronized Map<String, List<String>> others(Set<String> known) throws IOException {
+        Set<String> records = domainRecords();
+        if (records.isEmpty()) return Map.of();
+        updateDisks(records, /* isDue= */ false);
+        var found = new HashMap<String, List<String>>();
+        disks.forEach((domain, sources) -> found.put(XenDomain.guest(domain), sources));
+        found.keySet().removeAll(known);
+        return found;
+    }
+
+    private void updateDisks(Set<String> records, boolean isDue) throws IOException {
+        Instant now = clock.instant();
+        if (!isDue
+                && records.equals(recordsWhenAsked)
+                && Duration.between(disksAskedAt, now).abs().compareTo(DISKS_MAX_AGE) < 0) return;
+        disks = readDisks();
+        disksAskedAt = now;
+        recordsWhenAsked = records;
     }
 
     /// Returns the names of the files that Xen's library keeps for each domain, from its creation until it is destroyed. They show

@@ -2,9 +2,12 @@ package io.systole.host.facts;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.DrbdReport;
+import io.systole.control.CibStore;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.report.TaskStatus;
 import io.systole.control.cluster.view.Snapshot;
+import io.systole.control.guest.facts.DrbdFence;
+import io.systole.control.guest.replication.NoteWriter;
 import io.systole.host.protocol.ConfigurationToken;
 import io.systole.host.protocol.HelperRequest;
 import io.systole.host.protocol.RootHelper;
@@ -15,11 +18,12 @@ import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// A task of `systoled` that publishes this host's [DrbdReport]s, under the policy `continuity`. Thread-safe.
+/// A task of `systoled` that publishes this host's [DrbdReport]s, and keeps its [DrbdFence]s. Thread-safe.
 public final class DrbdReporter {
     public static final Duration PAUSE = Duration.ofSeconds(3);
 
     private final NodeName host;
+    private final NoteWriter notes;
     private final RootHelper helper;
     private final FactAttribute attribute;
     private final TaskStatus status;
@@ -27,8 +31,14 @@ public final class DrbdReporter {
     private @Nullable Element configuration;
     private boolean isNeeded;
 
-    public DrbdReporter(NodeName host, PacemakerTools tools, RootHelper helper, TaskStatus status) {
+    public DrbdReporter(
+            NodeName host,
+            CibStore cluster,
+            PacemakerTools tools,
+            RootHelper helper,
+            TaskStatus status) {
         this.host = host;
+        this.notes = new NoteWriter(host, cluster);
         this.helper = helper;
         this.attribute = new FactAttribute(host, tools, DrbdReport.ATTRIBUTE);
         this.status = status;
@@ -68,6 +78,11 @@ public final class DrbdReporter {
             } finally {
                 attribute.update(value, published, now);
             }
+            // The fence goes by the report in the CIB, so a new report counts from the next update
+            // on.
+            if (value.equals(published)
+                    && DrbdFence.mayBeDue(document, DrbdReport.parse(value).values()))
+                notes.change(it -> DrbdFence.updated(now.with(it), host));
             status.succeeded();
         } catch (IOException | ToolException failure) {
             status.failed(
@@ -80,11 +95,8 @@ public final class DrbdReporter {
         Element present = document.child("configuration").orElse(document);
         if (present != configuration)
             isNeeded =
-                    CibValues.option(document, "scheduling-policy")
-                                    .filter("continuity"::equalsIgnoreCase)
-                                    .isPresent()
-                            && present.selfAndDescendants()
-                                    .anyMatch(it -> it.attribute("type", "").equals("drbd"));
+                    present.selfAndDescendants()
+                            .anyMatch(it -> it.attribute("type", "").equals("drbd"));
         configuration = present;
         return isNeeded;
     }

@@ -135,7 +135,7 @@ public final class FactReporter {
         if (!defects.defects().isEmpty()) fileSchedule.alert(now.now());
         if (!formerNames.equals(defects.names())) domainSchedule.alert(now.now());
         hasCheckedFiles = true;
-        // Under the policy `pacemaker`, publishing defects would only abort transitions.
+        // Under the policy `pacemaker`, publishing most defects would only abort transitions.
         publishesDefects = !defects.defects().isEmpty() && before.policy() == Policy.CONTINUITY;
         publish(now);
         return defects.awaitsConfirmation();
@@ -262,6 +262,11 @@ public final class FactReporter {
         if (hasCheckedFiles) publish(now);
     }
 
+    /// Returns the domains of the cluster's VMs, also of those whose definitions this host lacks.
+    public synchronized Set<String> domains() {
+        return defects.names().values().stream().map(GuestName::domain).collect(Collectors.toSet());
+    }
+
     private Set<String> knownVms() {
         return defects.names().keySet().stream().map(Guest::resource).collect(Collectors.toSet());
     }
@@ -285,7 +290,8 @@ public final class FactReporter {
         var facts = new ArrayList<HostFact>(strays.reports());
         if (publishesStates) facts.addAll(states.reports());
         if (publishesJobs) facts.addAll(jobs.facts());
-        if (publishesDefects) facts.addAll(defects.defects());
+        for (HostFact.Unfit it : defects.defects())
+            if (publishesDefects || it.defect() == HostFact.Defect.STATE_UNAVAILABLE) facts.add(it);
         for (PrecheckResult it : suspicions())
             if (it instanceof PrecheckResult.Lacks(var vm, var kind, var subject)
                     && now.policy() == Policy.CONTINUITY)

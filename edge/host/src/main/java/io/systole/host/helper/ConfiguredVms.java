@@ -6,9 +6,11 @@ import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.guest.migration.Hypervisor.Guest;
 import io.systole.control.guest.migration.PrecheckPolicy;
 import io.systole.control.guest.vm.StorageResources;
+import io.systole.model.AgentName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.observe.PrimitiveState;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The cluster's VMs, hosts and storage resources, as the root helper sees them. The helper reads the CIB itself, so that its
 /// caller can't name other files or hosts.
@@ -25,6 +28,7 @@ final class ConfiguredVms {
     final List<NodeName> hosts;
     final StorageResources storage;
     private final Map<String, Guest> vms = new LinkedHashMap<>();
+    private final List<Guest> clones = new ArrayList<>();
     private final Element document;
     private final Observation observed;
 
@@ -36,6 +40,15 @@ final class ConfiguredVms {
         this.storage = new StorageResources(cluster, host);
         this.observed = cluster.observe();
         PrecheckPolicy.defined(cluster, host).forEach(it -> vms.put(it.resource(), it));
+        for (PrimitiveState it : observed.primitives())
+            if (!vms.containsKey(it.id())
+                    && observed.agent(it.id()).filter(AgentName::isLibvirtOrXen).isPresent())
+                clones.add(new Guest(it.id(), observed.parameters(it.id(), host)));
+    }
+
+    /// Returns each resource that may have a guest, whether or not Systole can check it.
+    List<Guest> withClones() {
+        return Stream.concat(vms.values().stream(), clones.stream()).toList();
     }
 
     /// Returns empty unless the resource is a VM whose definition has an absolute path.

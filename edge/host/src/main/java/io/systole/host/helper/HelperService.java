@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.DrbdReport;
+import io.systole.cib.status.ForeignGuest;
 import io.systole.control.guest.definition.DomainHosts;
 import io.systole.control.guest.migration.Hypervisor;
 import io.systole.control.guest.migration.PrecheckFormat;
@@ -12,6 +13,7 @@ import io.systole.host.driver.GuestDrivers;
 import io.systole.host.driver.LibvirtGuests;
 import io.systole.host.driver.LocalDefinitions;
 import io.systole.host.driver.LocalVm;
+import io.systole.host.files.DiskProbe;
 import io.systole.host.files.FileErrors;
 import io.systole.host.files.MountGuard;
 import io.systole.host.protocol.HelperRequest;
@@ -36,6 +38,7 @@ import io.systole.host.protocol.JobFormat;
 import io.systole.host.protocol.ListedDomain;
 import io.systole.host.protocol.RootHelper;
 import io.systole.host.ssh.SshHosts;
+import io.systole.host.state.HookTrial;
 import io.systole.host.state.LibvirtHook;
 import io.systole.host.state.StateKeeper;
 import io.systole.model.NodeName;
@@ -50,6 +53,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -116,7 +120,7 @@ public final class HelperService implements RootHelper {
         this.inspector = new GuestInspector(drivers, definitions, new StateSaver(keeper, guests));
         this.networks = new NetworkRequests(programs, root, definitions);
         this.drbd = new DrbdReader(programs, root);
-        this.services = new ServiceRequests(programs, root, mounts);
+        this.services = new ServiceRequests(programs, root, new DiskProbe(mounts));
         this.copies =
                 new CopyRequests(definitions, drivers, guests, hookDemand, hosts, root, mounts);
     }
@@ -169,6 +173,9 @@ public final class HelperService implements RootHelper {
             case Guests it -> inspector.inspect(cluster.find(it.vms()));
             case HelperRequest.Networks it -> networks.probe(it, cluster);
             case HelperRequest.Drbd it -> List.of(DrbdReport.format(drbd.read(it.isFresh())));
+            case HelperRequest.Foreign _ -> List.of(ForeignGuest.format(foreignGuests(cluster)));
+            case HelperRequest.Newer it ->
+                    new ImageRequests(drivers, mounts, cluster).findNewer(it.vms());
             case Copies it -> copies.compare(it, cluster);
             case Fetch it -> copies.fetch(it, cluster);
             case Images it -> copies.compareImages(it, cluster);
@@ -231,6 +238,17 @@ public final class HelperService implements RootHelper {
                 yield List.of();
             }
         };
+    }
+
+    private List<ForeignGuest> foreignGuests(ConfiguredVms cluster) throws IOException {
+        var guests = drivers.others(cluster.withClones());
+        guests.remove(HookTrial.NAME);
+        if (guests.isEmpty()) return List.of();
+        var storage = cluster.storage.on(new LocalFiles(root, mounts)::locate);
+        var found = new ArrayList<ForeignGuest>();
+        guests.forEach(
+                (name, sources) -> found.add(new ForeignGuest(name, storage.resources(sources))));
+        return found;
     }
 
     private void powerOff() throws IOException, ToolException {

@@ -5,6 +5,8 @@ import io.systole.control.cluster.report.MissedPrecheck;
 import io.systole.control.cluster.report.VmFinding;
 import io.systole.control.cluster.report.VmFinding.Kind;
 import io.systole.control.guest.definition.Definition;
+import io.systole.control.guest.definition.GuestIdentity;
+import io.systole.control.guest.definition.HostUse;
 import io.systole.control.guest.definition.StateCopy;
 import io.systole.control.guest.facts.DefinitionPrecheck;
 import io.systole.control.guest.migration.Hypervisor.Guest;
@@ -31,10 +33,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// The part of the root helper that runs the migration prechecks: it finds out whether this host has the files and bridges that
 /// the cluster's VMs need. An instance serves one request.
 final class HostPrechecker {
+    private static final int USUAL_MTU = 1500;
+
     private final ConfiguredVms cluster;
     private final GuestDrivers drivers;
     private final LocalDefinitions definitions;
@@ -46,6 +51,11 @@ final class HostPrechecker {
 
     /// The files that start guests at boot, by driver and domain name. They are read once, before the VMs are checked.
     private final Map<GuestDriver, Map<String, Path>> autostarts = new HashMap<>();
+
+    /// The VM that was first seen with each identity.
+    private final Map<GuestIdentity, String> owners = new HashMap<>();
+
+    private final Set<String> bridges = new TreeSet<>();
 
     HostPrechecker(
             ConfiguredVms cluster,
@@ -89,12 +99,46 @@ final class HostPrechecker {
                                 MissedPrecheck.Reason.FILES,
                                 FileErrors.describe(unreadable)));
             }
+        results.addAll(bridgeFindings());
         for (Path mount : files.hungMounts())
             results.add(new Found(VmFinding.ALL, Kind.MOUNT_HANGS, mount.toString()));
         // The last trial may have shown that libvirt is not allowed to run the hook.
         hook.refusal()
                 .ifPresent(it -> results.add(new Found(VmFinding.ALL, Kind.HOOK_REFUSED, it)));
         return results;
+    }
+
+    /// A local disk is another one on each host, so VMs that stay on their hosts may name the same.
+    private List<Found> sharedIdentities(String vm, Definition definition) {
+        var found = new ArrayList<Found>();
+        for (GuestIdentity it :
+                GuestIdentity.of(definition, path -> files.locate(path).names().getFirst())) {
+            String owner = owners.putIfAbsent(it, vm);
+            boolean isDisk = it.kind() == GuestIdentity.Kind.DISK;
+            if (owner != null
+                    && !(isDisk && it.value().startsWith("/") && storage.isLocal(it.value())))
+                found.add(
+                        new Found(
+                                vm,
+                                isDisk ? Kind.SHARED_DISK : Kind.SHARED_IDENTITY,
+                                it.describe(owner)));
+        }
+        return found;
+    }
+
+    private List<Found> bridgeFindings() throws IOException {
+        var found = new ArrayList<Found>();
+        for (String bridge : bridges) {
+            if (files.bridgeNumber(bridge, "bridge/stp_state") > 0
+                    && files.bridgeNumber(bridge, "bridge/forward_delay") > 0)
+                found.add(new Found(VmFinding.ALL, Kind.BRIDGE_WAITS, bridge));
+            int mtu = files.bridgeNumber(bridge, "mtu");
+            if (mtu > 0 && mtu != USUAL_MTU)
+                found.add(
+                        new Found(
+                                VmFinding.ALL, Kind.BRIDGE_MTU, bridge + " with an MTU of " + mtu));
+        }
+        return found;
     }
 
     /// Returns a defect if libvirt's hook could not restore the VM's TPM state and UEFI variables on this host.
@@ -146,6 +190,9 @@ final class HostPrechecker {
             results.add(new Found(id, Kind.SNAPSHOTS, domain));
         local.definition()
                 .ifPresent(definition -> {
+                    results.addAll(sharedIdentities(id, definition));
+                    for (HostUse it : definition.uses())
+                        if (it.role() == HostUse.Role.BRIDGE) bridges.add(it.source());
                     var risks = new DefinitionRisks(id, definition, storage);
                     // These are the risks for migration and storage. `needs` shows whether the
                     // cluster starts a storage resource before the VM.

@@ -59,6 +59,14 @@ final class LocalFiles implements HostFiles {
         return bridges.computeIfAbsent(name, this::examineBridge);
     }
 
+    /// Returns a setting of a bridge, or 0 if there is no such bridge or setting.
+    int bridgeNumber(String name, String setting) throws IOException {
+        Path file = root.resolve("sys/class/net", name, setting);
+        return name.matches("\\w[\\w.-]*") && FileErrors.exists(file)
+                ? Integer.parseInt(Files.readString(file).strip())
+                : 0;
+    }
+
     private Bridge examineBridge(String name) {
         // The name becomes part of a path, so it must not lead out of the directory.
         if (!name.matches("\\w[\\w.-]*")) return Bridge.UNKNOWN;

@@ -10,15 +10,13 @@ import io.systole.host.check.GuestAgent;
 import io.systole.host.check.ServiceProber;
 import io.systole.host.driver.GuestDriver;
 import io.systole.host.driver.LocalVm;
+import io.systole.host.files.DiskProbe;
 import io.systole.host.files.FileErrors;
-import io.systole.host.files.MountGuard;
 import io.systole.host.network.NetworkDevices;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
@@ -26,7 +24,7 @@ import java.util.regex.Pattern;
 /// The part of the root helper that asks a guest's agent, and looks for what else than the guest would explain its failing check.
 ///
 /// @param root the directory that holds `sys`
-record ServiceRequests(Programs programs, Path root, MountGuard mounts) {
+record ServiceRequests(Programs programs, Path root, DiskProbe disks) {
     private static final Pattern NETWORK_DISK =
             Pattern.compile("<disk [^>]*type=.network|\\b(rbd|nbd|iscsi):");
 
@@ -83,7 +81,7 @@ record ServiceRequests(Programs programs, Path root, MountGuard mounts) {
         if (NETWORK_DISK.matcher(defined.text()).find())
             return Optional.of("nothing shows whether its network disk answers");
         for (HostUse it : defined.uses()) {
-            if (it.isData() && !answers(vm.driver().path(it.source())))
+            if (it.isData() && !disks.answers(vm.driver().path(it.source())))
                 return Optional.of("its storage does not answer");
         }
         var devices = new NetworkDevices(programs, root);
@@ -92,30 +90,5 @@ record ServiceRequests(Programs programs, Path root, MountGuard mounts) {
             if (lost.isPresent()) return lost.map("its %s has lost its uplink"::formatted);
         }
         return Optional.empty();
-    }
-
-    /// Reads a block past the cache. A refusal is an answer, as for root on NFS.
-    private boolean answers(Path disk) throws IOException, ToolException {
-        try {
-            mounts.access(disk, () -> disk);
-            Programs.Result read =
-                    programs.run(
-                            Duration.ofSeconds(5),
-                            List.of(
-                                    "dd",
-                                    "if=" + disk,
-                                    "of=/dev/null",
-                                    "bs=4096",
-                                    "count=1",
-                                    "iflag=direct"));
-            return read.exitCode() == 0
-                    || read.errors()
-                            .matches("(?s).*(Permission denied|Invalid argument|Is a directory).*");
-        } catch (MountGuard.HungMountException hung) {
-            return false;
-        } catch (ToolException failure) {
-            if (failure.reason() == ToolException.Reason.TIMEOUT) return false;
-            throw failure;
-        }
     }
 }

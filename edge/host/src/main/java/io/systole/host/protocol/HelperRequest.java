@@ -224,6 +224,23 @@ public sealed interface HelperRequest {
         }
     }
 
+    /// Lists the guests that are no VMs of the cluster. The answer is one line with the `ForeignGuest`s.
+    record Foreign(String token) implements AboutFiles {
+        @Override
+        public String format() {
+            return "foreign " + token;
+        }
+    }
+
+    /// Looks for images with later writes than those that the VMs' definitions name. The answer has a line `VM DISKS` for each VM
+    /// that could be examined, with its `OutdatedDisk`s.
+    record Newer(String token, List<String> vms) implements AboutFiles {
+        @Override
+        public String format() {
+            return line("newer " + token, vms.stream());
+        }
+    }
+
     /// Powers this host off, if the CIB shows that `systole shutdown --poweroff` is in force.
     record PowerOff() implements HelperRequest {
         @Override
@@ -264,6 +281,8 @@ public sealed interface HelperRequest {
                                 Boolean.parseBoolean(words.remove()),
                                 List.copyOf(words));
                 case "drbd" -> new Drbd(words.remove(), Boolean.parseBoolean(words.remove()));
+                case "foreign" -> new Foreign(words.remove());
+                case "newer" -> new Newer(words.remove(), List.copyOf(words));
                 case "load" -> new Load(words.remove());
                 case "connect" -> new Connect(words.remove(), List.copyOf(words));
                 case "progress" -> new Progress(words.remove());

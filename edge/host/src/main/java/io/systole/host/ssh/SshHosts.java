@@ -26,8 +26,7 @@ public final class SshHosts implements DomainHosts {
     private static final int CONNECT_SECONDS = 10;
     private static final int BASE_SECONDS = 60;
 
-    /// The extra time for a trial of libvirt's hook. The trial starts a domain, and its own time limits must expire before
-    /// ours.
+    /// The extra time for a trial of libvirt's hook, or an exchange of the scheduler. Their own time limits must expire before ours.
     private static final int TRIAL_SECONDS = 120;
 
     private final Function<NodeName, List<String>> shell;
@@ -123,8 +122,10 @@ public final class SshHosts implements DomainHosts {
     private static int seconds(List<Call> calls) {
         boolean hasTrial =
                 calls.stream()
-                        .anyMatch(
-                                it -> it.verb() == Verb.TRY_HOOK || it.verb() == Verb.INSTALL_HOOK);
+                        .anyMatch(it ->
+                                it.verb() == Verb.TRY_HOOK
+                                        || it.verb() == Verb.INSTALL_HOOK
+                                        || it.verb() == Verb.USE_SYSTOLE);
         return BASE_SECONDS + calls.size() + (hasTrial ? TRIAL_SECONDS : 0);
     }
 

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /// Finds out whether libvirt can run the installed hook, and the hook the root helper, by starting a paused throw-away domain.
 /// Only this shows what AppArmor or SELinux allow on this host.
 public final class HookTrial {
-    private static final String NAME = "systole-hook-trial";
+    public static final String NAME = "systole-hook-trial";
     private static final Duration LIMIT = Duration.ofSeconds(45);
 
     /// How often the domain is started. libvirt reloads its hooks in the background, so it may ignore a new hook at first.

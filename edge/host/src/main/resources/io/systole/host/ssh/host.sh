@@ -226,6 +226,13 @@ DISABLE_AUTOSTART() {
     esac
 }
 
+USE_SYSTOLE() {
+    command -v systole >/dev/null || return 3
+    case $1 in --plan | --yes) set -- "$1" ;; *) set -- ;; esac
+    LC_ALL=C.UTF-8 systole scheduler use systole "$@" >"$work/said" 2>&1
+    case $? in 0 | 11) cat "$work/said" ;; *) cat "$work/said" >&2 && return 1 ;; esac
+}
+
 CHECK() {
     /usr/lib/systole/check-guest now "$1" 2>&1 || true
 }

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.systole.control.cluster.report.CheckResult;
 import io.systole.host.StandIns;
 import io.systole.pacemaker.tools.HostSlowness;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -120,6 +122,93 @@ class ServiceProberTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "301, DEGRADED",
+        "401, DEGRADED",
+        "429, DEGRADED",
+        "503, DEGRADED",
+        "500, FAILED",
+        "502, FAILED"
+    })
+    void aWebServerThatRedirectsRefusesOrIsBusyIsAlive(int status, CheckResult.Outcome outcome)
+            throws IOException {
+        assertEquals(
+                outcome, answered("http", "HTTP/1.1 %d\r\n\r\n".formatted(status), "").outcome());
+    }
+
+    @Test
+    void aNameWithoutADotIsSentToAnHttpsServer() throws Exception {
+        var hello = new CompletableFuture<String>();
+        try (var server =
+                server(it -> {
+                    var in = new DataInputStream(it.getInputStream());
+                    in.skipNBytes(3);
+                    hello.complete(
+                            new String(
+                                    in.readNBytes(in.readUnsignedShort()),
+                                    StandardCharsets.ISO_8859_1));
+                    it.close();
+                })) {
+            assumeTrue(
+                    attempt("https://localhost:" + server.getLocalPort(), PATIENT).join().hasRun(),
+                    "this host has no authorities: apt install ca-certificates");
+            assertTrue(hello.join().contains("localhost"));
+        }
+    }
+
+    /// MySQL's `connection_control` delays each refusal more, and keeps the connection for that time.
+    @Test
+    void aDatabaseThatGreetsAndDelaysTheLoginIsAliveAndIsLeftAloneForAWhile() throws IOException {
+        var prober = new ServiceProber(CheckPrograms.ofThisHost(), () -> new HostSlowness(1));
+        try (var server = server(it -> it.getOutputStream().write(packet("\n8.4")))) {
+            String spec = "mysql://127.0.0.1:" + server.getLocalPort();
+            // The server greets only once, so a second connection would fail.
+            for (int attempt = 0; attempt < 2; attempt++) {
+                CheckResult result =
+                        prober.attempt(spec, Duration.ofSeconds(4), _ -> CheckResult.PASSED).join();
+                assertEquals(CheckResult.Outcome.DEGRADED, result.outcome(), result.output());
+                assertTrue(result.output().contains("mysql://USER@HOST"), result.output());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Galera, OFF, DEGRADED", "Galera, ON, PASSED", "'', OFF, PASSED"})
+    void aGaleraNodeMustBeReady(String provider, String ready, CheckResult.Outcome outcome)
+            throws IOException {
+        String mark = "\376\0\0\2\0";
+        try (var server =
+                server(it -> {
+                    for (String text :
+                            List.of(
+                                    "\n11.4",
+                                    "\0",
+                                    "\1",
+                                    "column",
+                                    mark,
+                                    "\1" + "1",
+                                    mark,
+                                    "\2",
+                                    "column",
+                                    "column",
+                                    mark,
+                                    "\23wsrep_provider_name" + (char) provider.length() + provider,
+                                    "\13wsrep_ready" + (char) ready.length() + ready,
+                                    mark)) it.getOutputStream().write(packet(text));
+                })) {
+            assertEquals(
+                    outcome,
+                    attempt("mysql://probe@127.0.0.1:" + server.getLocalPort(), PATIENT)
+                            .join()
+                            .outcome());
+        }
+    }
+
+    private static byte[] packet(String payload) {
+        return ((char) payload.length() + "\0\0\0" + payload).getBytes(StandardCharsets.ISO_8859_1);
+    }
+
     @Test
     void aHundredSilentServersDelayNoOther() throws IOException {
         try (var silent = server(_ -> {})) {
@@ -162,6 +251,8 @@ class ServiceProberTest {
                 "echo OK # PASSED # ''",
                 "echo 'slow|time=3s'; exit 1 # DEGRADED # command:dns: slow",
                 "echo \"$HOME$1 no\"; echo more; exit 2 # FAILED # command:dns: no",
+                "echo 'sh: 2: Syntax error: EOF'; exit 2 # NOT_CHECKED # command:dns: sh: 2: Syntax error: EOF",
+                "echo 'Invalid hostname/address - db'; exit 2 # NOT_CHECKED # command:dns: Invalid hostname/address - db",
                 "exit 3 # NOT_CHECKED # command:dns: exit code 3",
                 "yes # NOT_CHECKED # command:dns: it prints more than 64 KiB"
             })

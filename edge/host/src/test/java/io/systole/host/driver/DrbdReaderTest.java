@@ -49,10 +49,12 @@ resource db {
 }
 """;
 
+    private String version = "";
+
     @TempDir private Path root;
 
     private String read(String events) throws IOException {
-        Files.writeString(Files.createDirectories(root.resolve("proc")).resolve("drbd"), "");
+        Files.writeString(Files.createDirectories(root.resolve("proc")).resolve("drbd"), version);
         return DrbdReport.format(
                 new DrbdReader(
                                 (_, command) ->
@@ -118,6 +120,25 @@ resource db {
         assertEquals(
                 "db current connecting unknown 0 -",
                 read(EVENTS.formatted("Connecting", "UpToDate", "Off")));
+    }
+
+    @Test
+    void aCopyWithoutQuorumIsNotAheadWhateverItHasFailedToWrite() throws IOException {
+        assertEquals(
+                "db inquorate connecting stonith 0 -",
+                read(
+                        EVENTS.formatted("Connecting", "UpToDate quorum:no", "Off")
+                                .replace("out-of-sync:0", "out-of-sync:4")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"crm-fence-peer.sh, broken", "crm-fence-peer.9.sh, stonith"})
+    void drbd9NeedsItsOwnHandler(String handler, String expected) throws IOException {
+        version = "version: 9.2.12 (api:2/proto:118-122)";
+        configuration = configuration.replace("crm-fence-peer.sh", handler);
+        assertEquals(
+                "db current connected " + expected + " 0 -",
+                read(EVENTS.formatted("Connected", "UpToDate", "Established")));
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,14 +24,14 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the root helper finds out about a failing guest, and when it powers one off. The errors of `virsh` are libvirt's.
 @EnabledOnOs(OS.LINUX)
 @Tag("ci")
 class ServiceRequestsTest {
     private static final String SILENT =
-            "*domtime*) echo 'error: Guest agent is not responding: Guest agent not available for now'; exit 1 ;;";
+            "*qemu-agent-command*--timeout*) echo 'error: Guest agent is not responding: Guest agent not available for now'; exit 1 ;;";
     @TempDir private Path directory;
     private StandIns host;
 
@@ -44,9 +45,10 @@ class ServiceRequestsTest {
                         <domain type='kvm'>
                         <name>db</name>
                         <memory>1024</memory>
-                        <devices><disk type='file'><source file='/vms/db.img'/></disk><interface type='bridge'><source bridge='lan'/></interface></devices>
+                        <devices><disk type='file'><source file='%s'/></disk><interface type='bridge'><source bridge='lan'/></interface></devices>
                         </domain>
-                        """);
+                        """
+                                .formatted(host.file("db.img", "data")));
         host.program(
                 "cibadmin",
                 """
@@ -56,7 +58,6 @@ class ServiceRequestsTest {
                 """
                         .formatted(config));
         host.program("crm_node", "echo kvm1");
-        host.program("dd", "exit 0");
         host.file("proc/self/mounts", "none / ext4 rw 0 0");
         host.file("run/libvirt/qemu/db.xml", "<domstatus/>");
         host.file("run/libvirt/qemu/db.pid", "7");
@@ -65,10 +66,11 @@ class ServiceRequestsTest {
         virsh(SILENT);
     }
 
+    /// Once an agent has answered, libvirt waits for it without a limit, unless the call has its own.
     private void virsh(String cases) throws IOException {
         host.program(
                 "virsh",
-                "case $* in %s *domstate*) echo running ;; *domstats*) printf 'Domain: db\\n  block.0.rd.reqs=5\\n  block.0.wr.reqs=2' ;; *list*) printf '/\\ndb' ;; *destroy*) touch %s/off ;; esac"
+                "case $* in %s *domtime*) exec sleep 60 ;; *domstate*) echo running ;; *domstats*) printf 'Domain: db\\n  block.0.rd.reqs=5\\n  block.0.wr.reqs=2' ;; *list*) printf '/\\ndb' ;; *destroy*) touch %s/off ;; esac"
                         .formatted(cases, directory));
     }
 
@@ -110,17 +112,40 @@ class ServiceRequestsTest {
         assertEquals(OptionalLong.empty(), examine().diskRequests());
     }
 
-    @Test
-    void anErrorOfLibvirtIsAnObstacle() throws IOException {
-        virsh(
-                "*domtime*) echo 'error: Timed out during operation: cannot acquire state change lock'; exit 1 ;;");
-        assertTrue(examine().obstacle().orElseThrow().startsWith("its state is unknown"));
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    guest agent command timed out: guest agent didn't respond to command within '5' seconds | true |
+                    cannot acquire state change lock (held by agent=remoteDispatchDomainGetTime)  | true  |
+                    cannot acquire state change lock (held by agent=remoteDispatchDomainFSFreeze) | false | its file systems are frozen
+                    cannot acquire state change lock (held by monitor=remoteDispatchDomainSave)   | false | its state is unknown
+                    unable to execute QEMU agent command 'guest-fsfreeze-status': it has been disabled | false |
+                    """)
+    void anErrorOfLibvirtShowsASilentAgentOrAnObstacle(
+            String error, boolean isSilent, @Nullable String obstacle) throws IOException {
+        virsh("*qemu-agent-command*) echo \"error: %s\"; exit 1 ;;".formatted(error));
+        GuestCondition found = examine();
+        assertEquals(isSilent, found.diskRequests().isPresent());
+        assertEquals(
+                Optional.ofNullable(obstacle),
+                found.obstacle().map(it -> it.replaceFirst("(,| \\().*", "")));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"exec sleep 60", "echo 'dd: Input/output error' >&2; exit 1"})
-    void aDiskThatHangsOrFailsIsAnObstacle(String read) throws IOException {
-        host.program("dd", read);
+    @Test
+    void frozenFileSystemsAreAnObstacle() throws IOException {
+        virsh("*guest-fsfreeze-status*) echo '{\"return\":\"frozen\"}' ;;");
+        assertTrue(examine().obstacle().orElseThrow().startsWith("its file systems are frozen"));
+    }
+
+    @Test
+    void aDiskThatIsMissingOrHangsIsAnObstacle() throws Exception {
+        Path disk = directory.resolve("db.img");
+        Files.delete(disk);
+        assertEquals(Optional.of("its storage does not answer"), examine().obstacle());
+        // Opening a pipe without a writer hangs.
+        assertEquals(0, new ProcessBuilder("mkfifo", disk.toString()).start().waitFor());
         assertEquals(Optional.of("its storage does not answer"), examine().obstacle());
     }
 

@@ -138,14 +138,15 @@ class CheckGuestTest {
     }
 
     @Test
-    void theClockIsSetOnlyIfWholeSecondsCannotSetItBack() throws Exception {
-        String clock = "*'domtime --domain'*) echo \"Time: $(($(date +%%s) - %d))\" ;;";
-        assertTrue(asked(ALERT, clock.formatted(60)).contains("domtime --now"));
-        for (int behind : List.of(1, 0, -60))
-            assertFalse(asked(ALERT, clock.formatted(behind)).contains("domtime --now"));
+    void theClockIsSetOnlyIfItIsSecondsBehind() throws Exception {
+        String clock =
+                "*guest-get-time*) echo \"{\\\"return\\\":$(($(date +%%s) - %d))000000000}\" ;;";
+        assertTrue(asked(ALERT, clock.formatted(60)).contains("guest-set-time"));
+        for (int behind : List.of(0, -60))
+            assertFalse(asked(ALERT, clock.formatted(behind)).contains("guest-set-time"));
         assertFalse(
-                asked(ALERT, "*'domtime --domain'*) echo 'error: 5'; exit 1 ;;")
-                        .contains("domtime --now"));
+                asked(ALERT, "*guest-get-time*) echo 'error: 5'; exit 1 ;;")
+                        .contains("guest-set-time"));
     }
 
     @Test

@@ -32,8 +32,15 @@ public interface ApiRequest {
         return query(Route.REASON).filter(reason -> !reason.isBlank());
     }
 
-    /// Returns whether secrets are shown. Each admitted user may read the whole CIB, and so may ask for its secrets.
+    /// Returns whether secrets are shown, or throws a [Refusal] if a viewer asks for them. A fence device's password would let a
+    /// viewer switch hosts off.
     default Disclosure disclosure() {
+        if (isSet(Route.SECRETS) && !user().mayChange())
+            throw Refusal.of(
+                    403,
+                    "Not allowed",
+                    "%s may see the cluster, but not its secrets.".formatted(user().name()),
+                    "Ask without them, or ask somebody who may change the cluster.");
         return Disclosure.shownIf(isSet(Route.SECRETS));
     }
 

@@ -14,6 +14,7 @@ import io.systole.control.cluster.report.MigrationProblem;
 import io.systole.control.cluster.report.MissedPrecheck;
 import io.systole.control.cluster.report.ReportAttributes;
 import io.systole.control.cluster.report.VmFinding;
+import io.systole.control.cluster.view.OperatorReasonText;
 import io.systole.control.request.change.Request;
 import io.systole.control.text.output.WhyReport;
 import io.systole.control.text.preview.PlanReport;
@@ -162,13 +163,16 @@ record QueryRoutes(
 
     private Data<WhyReport> why(String thing) throws InterruptedException {
         FeedSnapshot now = feed.latest();
-        // The leftover domains of migrations are not in the CIB, so the cache key names them.
+        // Leftover domains and withheld restarts are not in the CIB, so the cache key names them.
         var leftovers = now.status().troubles();
         for (NodeName host : now.snapshot().hosts())
             if (host.isSame(thing)) return Data.of(WhyReport.of(now.view(), host).with(leftovers));
         return questions.cached(
                 now.document(),
-                "why " + thing + leftovers,
+                "why "
+                        + thing
+                        + leftovers
+                        + OperatorReasonText.of(now.snapshot()).withheldRestarts(),
                 () -> {
                     var known = now.snapshot().resources();
                     // Throws a refusal with status 404 for an unknown name.

@@ -134,7 +134,7 @@ public record Route(
                 List.of(REASON),
                 new Content.Data(takes),
                 NOTHING,
-                call -> handler.answer(call, read(call, takes)));
+                call -> handler.answer(call, ChangeInput.checked(read(call, takes))));
     }
 
     /// Creates a route that changes the cluster and takes no body.

@@ -1,5 +1,6 @@
 package io.systole.http.api;
 
+import io.systole.cib.secret.Secrets;
 import io.systole.control.assessment.status.PlacedResource;
 import io.systole.control.cluster.workflow.CheckOptions;
 import io.systole.control.cluster.workflow.CheckSettings;
@@ -62,6 +63,8 @@ record ServiceCheckRoutes(ClusterFeed feed, RequestSubmitter changes) {
 
     private ApiResponse submitCheck(ApiRequest call, CheckOptions given)
             throws InterruptedException {
+        if (given.spec().filter(it -> it.endsWith(Secrets.MASK)).isPresent())
+            throw Refusal.malformed("The query of this check is masked. Send the true one.");
         CheckService request = request(404, feed.latest(), call.pathParameter("vm"), given);
         changes.submit(call, request, Outages.accepted(call.isSet(ACCEPT)));
         return new Accepted("/v1/resources/" + request.resource());

@@ -46,13 +46,13 @@ public record LocalServer(Path socket) {
         return Boolean.TRUE.equals(json(get("/v1/session", QUICK_SECONDS)).get("mayChange"));
     }
 
-    /// Returns a copy of the journal for a period, with its secrets.
+    /// Returns a copy of the journal for a period.
     ///
-    /// @throws RemoteException if the user may not see the cluster
-    public byte[] journal(Instant from, Instant until) throws IOException {
+    /// @throws RemoteException if the user may not see the cluster, or its secrets
+    public byte[] journal(Instant from, Instant until, Disclosure disclosure) throws IOException {
         return get(
                 "/v1/journal?from=%s&until=%s&%s"
-                        .formatted(from, until, RemoteCluster.query(Disclosure.SHOWN)),
+                        .formatted(from, until, RemoteCluster.query(disclosure)),
                 TIMEOUT_SECONDS);
     }
 

@@ -66,10 +66,15 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     /// Set once the server has refused this user the events. The CIB is no longer followed then.
     private volatile Optional<RemoteException> denial = Optional.empty();
 
+    /// A viewer gets the CIB masked. Its digests fit the masks, so plans are the same.
+    private final Disclosure allowed;
+
     private volatile Reading latest;
 
     private RemoteCluster(RemoteServer server) {
         this.server = server;
+        record Session(boolean mayChange) {}
+        allowed = Disclosure.shownIf(server.get("/v1/session", Session.class).mayChange());
         latest = read();
     }
 
@@ -114,7 +119,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     private Reading read() {
-        var response = server.get("/v1/document?" + query(Disclosure.SHOWN));
+        var response = server.get("/v1/document?" + query(allowed));
         Instant time =
                 response.headers().firstValue("Systole-Time").map(Instant::parse).orElseThrow();
         return new Reading(parsed(response.body()), time, System.nanoTime());
@@ -187,11 +192,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     /// Returns the present CIB with the past configuration that this change has led to.
     private Element configuration(Change after) {
         var response =
-                server.get(
-                        "/v1/configurations/"
-                                + escaped(after.number())
-                                + "?"
-                                + query(Disclosure.SHOWN));
+                server.get("/v1/configurations/" + escaped(after.number()) + "?" + query(allowed));
         // Keep the present status: it shows which parameters the agents declare as private.
         return document().changingChild("configuration", _ -> parsed(response.body()));
     }

@@ -5,7 +5,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /// Reads and changes the first disk in a domain's XML, without Systole's reader.
-final class DomainText {
+public final class DomainText {
     private static final Pattern DISK = Pattern.compile("(?s)<disk .*?</disk>");
     private static final Pattern SOURCE = Pattern.compile("<source [^>]*file=['\"]([^'\"]+)");
 
@@ -17,7 +17,7 @@ final class DomainText {
         return SOURCE.matcher(disk).results().map(it -> it.group(1)).toList();
     }
 
-    static String withImage(String xml, String image) {
+    public static String withImage(String xml, String image) {
         return DISK.matcher(xml)
                 .replaceFirst(
                         "<disk type='file' device='disk'><driver name='qemu' type='%s'/><source file='%s'/><target dev='hda' bus='ide'/><boot order='1'/></disk>"

@@ -3,6 +3,7 @@ package io.systole.random.continuity;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.systole.cib.Cib;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.model.PacemakerVersion;
@@ -15,8 +16,10 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,6 +38,26 @@ class RecordedPlansIT {
         check(set, directory);
     }
 
+    @Test
+    void noPlanForPacemakersOwnCasesAddsAStopOrAFencing() throws IOException {
+        var directory = HOME.resolveSibling("shared").resolve("cts/xml");
+        assumeTrue(Files.isDirectory(directory), "there is no " + directory);
+        var added = new TreeSet<String>();
+        for (Path file : documents(directory))
+            read(file)
+                    .ifPresent(cib -> {
+                        Instant now = cib.executionDate().orElse(PRESENT);
+                        AddedActions.of(
+                                        cib,
+                                        Scheduler.schedule(cib, now, Policy.CONTINUITY).graph(),
+                                        Scheduler.schedule(cib, now, Policy.PACEMAKER).graph())
+                                .forEach(it -> added.add(file.getFileName() + ": " + it));
+                    });
+        // There the last instance of B moves. C has a mandatory ordering after it, and under
+        // `continuity` dependencies hold.
+        assertEquals(Set.of("clone-require-all-no-interleave-3.xml: stop C"), added);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"continuity"})
     void noPlanForAnExampleMakesAResourceWorseOff(String set) throws IOException {
@@ -44,7 +67,8 @@ class RecordedPlansIT {
     private static void check(String set, Path directory) throws IOException {
         var found = new TreeSet<String>();
         var needs = new EnumMap<Necessity, Integer>(Necessity.class);
-        for (Path file : documents(directory)) judge(file, found, needs);
+        for (Path file : documents(directory))
+            read(file).ifPresent(it -> judge(file.getFileName().toString(), it, found, needs));
         System.out.println(set + ": necessary interruptions: " + needs);
         assertEquals(Set.of(), found, "promises broken");
     }
@@ -55,13 +79,16 @@ class RecordedPlansIT {
         }
     }
 
-    /// A refused document has no plan.
-    private static void judge(Path file, Set<String> found, Map<Necessity, Integer> needs)
-            throws IOException {
-        String name = file.getFileName().toString().replace(".xml", "");
-        if (!(CibReader.read(Files.readString(file), name) instanceof ReadResult.Read(var named)))
-            return;
-        var cib = CibReader.fromTree(named.root(), PacemakerVersion.NEWEST);
+    /// Returns nothing for a refused document, which has no plan.
+    private static Optional<Cib> read(Path file) throws IOException {
+        return CibReader.read(Files.readString(file), file.toString())
+                        instanceof ReadResult.Read(var named)
+                ? Optional.of(CibReader.fromTree(named.root(), PacemakerVersion.NEWEST))
+                : Optional.empty();
+    }
+
+    private static void judge(
+            String name, Cib cib, Set<String> found, Map<Necessity, Integer> needs) {
         Instant now = cib.executionDate().orElse(PRESENT);
         var judged = Invariants.check(cib, now, Scheduler.schedule(cib, now, Policy.CONTINUITY));
         judged.breaches().forEach(breach -> found.add(name + " " + breach));

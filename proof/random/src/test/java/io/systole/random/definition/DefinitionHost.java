@@ -1,9 +1,11 @@
 package io.systole.random.definition;
 
+import io.systole.cib.status.ImageClearance;
 import io.systole.control.cluster.report.TaskStatus;
 import io.systole.control.guest.replication.CopyRepairer;
 import io.systole.control.guest.replication.DefinitionHelper;
 import io.systole.control.guest.replication.GuestFollower;
+import io.systole.control.guest.replication.ImageExaminer;
 import io.systole.model.NodeName;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedTime;
@@ -11,8 +13,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/// One simulated host in the protocol of definitions: its copies, and its `systoled` with the real [GuestFollower] and
-/// [CopyRepairer].
+/// One simulated host in the protocol of definitions: its copies, and its `systoled` with the real [GuestFollower],
+/// [CopyRepairer] and [ImageExaminer].
 public final class DefinitionHost {
     /// A status that nobody reads.
     private static final TaskStatus UNREAD =
@@ -133,6 +135,16 @@ public final class DefinitionHost {
                         time::now,
                         UNREAD,
                         /* log= */ _ -> {});
+        var examiner =
+                new ImageExaminer(
+                        name,
+                        cib,
+                        helper,
+                        it -> cluster.report(name, ImageClearance.ATTRIBUTE, it),
+                        time::now,
+                        UNREAD,
+                        /* log= */ _ -> {});
+        repeat(generation, ImageExaminer.PAUSE, examiner::update);
         repeat(generation, GuestFollower.PAUSE, follower::update);
         repeat(generation, CopyRepairer.PAUSE, repairer::update);
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.control.guest.definition.Definition;
 import io.systole.control.guest.definition.DomainComparison;
+import io.systole.control.guest.definition.NewerImages;
 import io.systole.control.guest.definition.StateCopy;
 import io.systole.model.NodeName;
 import java.time.Instant;
@@ -17,12 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The disk and the state of one simulated guest: a chain of images, and a TPM with its copy on shared storage. The guest numbers
 /// its acknowledged writes, and writes after each boot and each change of its image. So a boot shows whether writes were lost.
-public final class SimulatedGuest {
+public final class SimulatedGuest implements NewerImages.Storage {
     /// What one boot of the guest has found.
     ///
     /// @param readAt when the agent has read the definition
     /// @param lastWrite the number of the latest write that the image has
     /// @param lostWrites whether the image lacks a later write
+    /// @param isRelated whether the image with that write is an overlay of it, or one of its backing files
     /// @param state the number of the latest change that the restored TPM state has
     /// @param lostState whether a later change of the TPM state was never saved
     public record Boot(
@@ -31,6 +33,7 @@ public final class SimulatedGuest {
             String image,
             long lastWrite,
             boolean lostWrites,
+            boolean isRelated,
             long state,
             boolean lostState) {}
 
@@ -104,6 +107,26 @@ public final class SimulatedGuest {
         state = ++stateChanges;
     }
 
+    @Override
+    public Optional<String> file(String path) {
+        return Optional.of(path).filter(lastWriteByImage::containsKey);
+    }
+
+    @Override
+    public List<String> beside(String path) {
+        return lastWriteByImage.keySet().stream().sorted().toList();
+    }
+
+    @Override
+    public Instant modified(String path) {
+        return Instant.ofEpochSecond(lastWriteByImage.getOrDefault(path, 0L));
+    }
+
+    @Override
+    public Optional<String> backing(String path) {
+        return Optional.ofNullable(backingFiles.get(path));
+    }
+
     private String unusedImage() {
         return "/srv/" + name + "." + lastWriteByImage.size();
     }
@@ -164,6 +187,8 @@ public final class SimulatedGuest {
                         named,
                         lastWrite,
                         lastWrite < writes,
+                        chain(image).contains("'" + named + "'")
+                                || chain(named).contains("'" + image + "'"),
                         savedState,
                         savedState != state));
         state = savedState;

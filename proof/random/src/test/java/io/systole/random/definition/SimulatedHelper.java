@@ -8,6 +8,7 @@ import io.systole.control.guest.definition.DomainComparison;
 import io.systole.control.guest.definition.DomainHosts;
 import io.systole.control.guest.definition.DomainHosts.Call;
 import io.systole.control.guest.definition.DomainHosts.Reply;
+import io.systole.control.guest.definition.NewerImages;
 import io.systole.control.guest.facts.CopyReport;
 import io.systole.control.guest.facts.GuestReport;
 import io.systole.control.guest.migration.Hypervisor.Guest;
@@ -165,6 +166,25 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
     public List<OutdatedDisk> compareImages(
             String vm, DefinitionVersion current, List<NodeName> witnesses) throws IOException {
         return exchange.compareImages(guest(vm), current, witnesses);
+    }
+
+    @Override
+    public NewerDisks findNewerImages(List<String> vms) throws IOException {
+        return steps.take(
+                StepFault.Step.INSPECT,
+                () -> {
+                    var disks = new LinkedHashMap<String, List<OutdatedDisk>>();
+                    for (String vm : vms) {
+                        Optional<DefinitionCopy> copy = copy(guest(vm));
+                        disks.put(
+                                vm,
+                                copy.isEmpty()
+                                        ? List.of()
+                                        : new NewerImages(definitions.guest(vm), List.of())
+                                                .of(SimulatedGuest.parse(copy.get().text())));
+                    }
+                    return new NewerDisks(disks, /* errors= */ List.of());
+                });
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class SimulatedLibvirt {
                     change(caller, () -> saveState(subject, SimulatedGuest.parse(call.text())));
             case UNDEFINE -> change(caller, () -> defined.remove(subject));
             case DISABLE_AUTOSTART -> change(caller, () -> autostarts.remove(subject));
-            case READ, RESET_STATE, CHECK ->
+            case READ, RESET_STATE, USE_SYSTOLE, CHECK ->
                     throw new IllegalArgumentException(call.verb() + " is not simulated");
         };
     }

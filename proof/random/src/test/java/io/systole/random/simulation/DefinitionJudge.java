@@ -203,7 +203,8 @@ final class DefinitionJudge {
         boolean isFromBackup =
                 !boot.readAt().isAfter(restored.getOrDefault(boot.host(), Instant.EPOCH));
         if (boot.lostWrites()) {
-            if (boot.lastWrite() >= vm.images.secured)
+            // A full copy leaves no trace in the images, so only it has a window.
+            if (boot.lastWrite() >= vm.images.secured && !boot.isRelated())
                 count(
                         vm.images.isOverdue
                                 ? Count.OLD_IMAGE_WHILE_HINDERED

@@ -18,6 +18,7 @@ record PlantedHelper(DefinitionHelper helper, Defect defect) implements Definiti
         SEES_ONLY_OVERLAYS,
         /// So it saves no TPM state, either.
         INSPECTS_NOTHING,
+        FINDS_NO_OVERLAY,
         NEVER_FETCHES
     }
 
@@ -55,6 +56,13 @@ record PlantedHelper(DefinitionHelper helper, Defect defect) implements Definiti
     public List<OutdatedDisk> compareImages(
             String vm, DefinitionVersion current, List<NodeName> witnesses) throws IOException {
         return helper.compareImages(vm, current, witnesses);
+    }
+
+    @Override
+    public NewerDisks findNewerImages(List<String> vms) throws IOException {
+        NewerDisks found = helper.findNewerImages(vms);
+        if (defect == Defect.FINDS_NO_OVERLAY) found.disks().replaceAll((_, _) -> List.of());
+        return found;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.systole.control.assessment.risk;
 
 import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.ForeignGuest;
 import io.systole.control.assessment.status.NextStep;
 import io.systole.control.assessment.status.SuspicionText;
 import io.systole.control.cluster.edit.DependencyGraph;
@@ -8,9 +9,13 @@ import io.systole.control.cluster.report.Autostart;
 import io.systole.control.cluster.report.LeftoverDomain;
 import io.systole.control.cluster.report.VmFinding;
 import io.systole.control.cluster.workflow.FailedCheckNotes;
+import io.systole.control.guest.migration.Hypervisor;
+import io.systole.control.guest.migration.PrecheckPolicy;
 import io.systole.control.guest.migration.VmFindings;
+import io.systole.model.ForeignText;
 import io.systole.model.GuestLimits;
 import io.systole.model.NameList;
+import io.systole.model.NodeName;
 import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.Why;
@@ -138,6 +143,57 @@ sealed interface GuestRisk extends Risk {
         @Override
         public Description summarize(AssessedCluster cluster) {
             return new Description(finding.describe(), finding.advice());
+        }
+    }
+
+    /// @param subjects the names of the guests
+    record Foreign(NodeName host, List<String> subjects) implements GuestRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            return cluster.snapshot().hosts().stream()
+                    .flatMap(host ->
+                            Risk.ifAny(
+                                    cluster.observed().foreignGuests(host).stream()
+                                            .map(ForeignGuest::name)
+                                            .toList(),
+                                    names -> new Foreign(host, names)));
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(
+                    "%s on %s outside the cluster"
+                            .formatted(Description.subject(subjects, "runs", "run"), host),
+                    "Nothing restarts such a guest, and its host can't be emptied. `systole add %s` gives it to the cluster."
+                            .formatted(subjects.getFirst()));
+        }
+    }
+
+    /// VMs that name one definition, as after a copy of a resource.
+    record SameDefinition(String file, List<String> vms) implements GuestRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            var guests =
+                    cluster.snapshot().hosts().stream()
+                            .limit(1)
+                            .flatMap(host ->
+                                    PrecheckPolicy.defined(cluster.snapshot(), host).stream());
+            return Risk.alike(guests, it -> List.of(it.definition(), it.libvirtUri()))
+                    .filter(it -> it.size() > 1)
+                    .map(it ->
+                            new SameDefinition(
+                                    ForeignText.plain(it.getFirst().definition().orElseThrow()),
+                                    it.stream().map(Hypervisor.Guest::resource).toList()));
+        }
+
+        @Override
+        public List<String> subjects() {
+            return vms;
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(
+                    "%s have the same definition, %s".formatted(NameList.and(vms), file),
+                    "The cluster may run that guest on two hosts at once, which destroys its disks. Keep one of the resources. `systole remove` leaves the guest running.");
         }
     }
 

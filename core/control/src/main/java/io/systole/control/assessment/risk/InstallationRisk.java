@@ -50,6 +50,25 @@ sealed interface InstallationRisk extends Risk {
         }
     }
 
+    /// Systole's programs run on a host, but Pacemaker's rules still decide.
+    record NotSetUp() implements InstallationRisk {
+        static Stream<Risk> find(AssessedCluster cluster) {
+            boolean isInstalled =
+                    !versions(cluster, HostSignals.DAEMON).isEmpty()
+                            || !versions(cluster, HostSignals.SCHEDULER).isEmpty();
+            return Risk.when(
+                    isInstalled && cluster.snapshot().policy() == Policy.PACEMAKER, new NotSetUp());
+        }
+
+        @Override
+        public Description describe(AssessedCluster cluster) {
+            return new Description(
+                    "the policy is pacemaker, by which a failed migration reboots its VM",
+                    "When all hosts have the package, run as root:",
+                    NextStep.Known.SET_UP.with());
+        }
+    }
+
     record FailingTask(TaskFailure failure) implements InstallationRisk {
         static Stream<Risk> find(AssessedCluster cluster) {
             return cluster.failures().stream().map(FailingTask::new);

@@ -5,6 +5,7 @@ import io.systole.control.assessment.status.PlacedResource;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.DependencyGraph;
 import io.systole.control.cluster.edit.ResourceSettings;
+import io.systole.control.guest.facts.DrbdFence;
 import io.systole.model.NameList;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -96,6 +97,7 @@ sealed interface StorageRisk extends Risk {
                                                             .contains(copies.resource()));
             boolean mayBeOld =
                     !isFenced
+                            && !DrbdFence.isSet(cluster.document(), copies.resource())
                             && copies.copies().values().stream().anyMatch(Replication.Copy::isOld);
             boolean isKnownUnfenced = copies.reports().isEmpty() || !copies.unfenced().isEmpty();
             String loss =
@@ -132,6 +134,12 @@ sealed interface StorageRisk extends Risk {
 
         @Override
         public Description describe(AssessedCluster cluster) {
+            if (cluster.observed().replications().stream()
+                    .flatMap(it -> it.reports().values().stream())
+                    .anyMatch(it -> it.fencing() == DrbdReport.Fencing.BROKEN))
+                return new Description(
+                        "DRBD's fencing does not work for " + NameList.and(subjects),
+                        "Under DRBD 9 `crm-fence-peer.sh` always fails, so a lost link freezes the guest. Name `crm-fence-peer.9.sh` and `crm-unfence-peer.9.sh` on each host, and run `drbdadm adjust all`.");
             return new Description(
                     "DRBD's fencing is not set up for " + NameList.and(subjects),
                     "If the replication link fails, a VM may start on old data, or both copies may change. Set `fencing resource-and-stonith` and a handler `fence-peer` on each host, as in \"Two hosts with DRBD\" in the manual, and run `drbdadm adjust all`.");

@@ -41,6 +41,7 @@ public final class NextStep {
         DAEMON_STATUS("ssh {0} systemctl status systoled"),
         ENABLE_DAEMON("systemctl enable --now systoled"),
         USE_SYSTOLE("ssh {0} systole scheduler use systole"),
+        SET_UP("systole setup"),
         FINISH_EXCHANGE("systole scheduler finish"),
         FINISH_EXCHANGE_ON("ssh {0} systole scheduler finish");
 

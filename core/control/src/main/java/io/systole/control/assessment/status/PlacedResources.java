@@ -7,6 +7,7 @@ import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.config.ResourceTree;
 import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.OperationHistories;
@@ -217,7 +218,8 @@ final class PlacedResources {
                         twiceOn(id),
                         awaited,
                         status.managed(),
-                        meta(primitive, ServiceHealth.CHECK)));
+                        meta(primitive, ServiceHealth.CHECK)
+                                .map(it -> Secrets.withMaskedParts(it, Secrets.MASK))));
     }
 
     /// Returns the hosts on which a resource is shown. One that is not active yet is shown on the host of its pending

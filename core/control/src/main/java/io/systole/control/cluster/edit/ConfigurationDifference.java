@@ -42,7 +42,8 @@ public final class ConfigurationDifference {
                 difference.lines.add(name + " removed" + difference.summary(element));
         });
         now.forEach((name, element) -> difference.compare(name, old.get(name), element));
-        return List.copyOf(difference.lines);
+        // A value must not be able to forge or hide a line.
+        return difference.lines.stream().map(it -> it.replaceAll("\\p{Cc}", " ")).toList();
     }
 
     /// Returns the nodes, resources, constraints and so on, by labels such as `node xen1`.

@@ -126,6 +126,11 @@ public record DefinitionNotes(
         return new DefinitionNotes(version, List.copyOf(hosts), outdatedDisks, pendingEdits);
     }
 
+    /// Returns the outdated disks that the guest has certainly left.
+    public List<OutdatedDisk> abandonedDisks() {
+        return outdatedDisks.stream().filter(OutdatedDisk::isCertain).toList();
+    }
+
     public DefinitionNotes withOutdatedDisks(List<OutdatedDisk> disks) {
         return new DefinitionNotes(version, outdatedHosts, disks, pendingEdits);
     }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,6 +35,15 @@ public record ServiceReport(
             new ReportType<>("systole-services", ServiceReport::parse, ServiceReport::format);
     public static final ServiceReport EMPTY =
             new ServiceReport(0, List.of(), Map.of(), List.of(), Map.of(), Map.of(), List.of());
+
+    /// Returns why the hosts withhold restarts, by VM, each as a sentence.
+    public static Map<String, String> withheldRestarts(List<HostReport<ServiceReport>> reports) {
+        var all = new TreeMap<String, String>();
+        for (ServiceReport report : byHost(reports).values())
+            report.kept.forEach((vm, cause) ->
+                    all.putIfAbsent(vm, "It is not restarted, because %s.".formatted(cause)));
+        return all;
+    }
 
     /// From this length on, texts are left out: the report is one argument of a program.
     private static final int LONG = 20_000;

@@ -45,6 +45,7 @@ public record VmFinding(
     /// [#NO_ACPI_SHUTDOWN] on are only advice.
     public enum Kind {
         DISK_OUTDATED,
+        SHARED_DISK,
         MOUNT_HANGS,
         STATE_NOT_RESTORED,
         TPM_VOLATILE,
@@ -62,6 +63,12 @@ public record VmFinding(
 
         /// A backup or a block job runs. The subject is the text of a [DiskJob].
         DISK_JOB,
+        /// The subject describes a UUID or MAC address of another VM.
+        SHARED_IDENTITY,
+        /// The spanning tree protocol makes a new port wait. The subject is the bridge.
+        BRIDGE_WAITS,
+        /// The subject is a bridge with its MTU, which is not the usual one, nor that of all hosts.
+        BRIDGE_MTU,
         SNAPSHOTS,
         CANNOT_MIGRATE,
         LOCAL_DISK,
@@ -123,6 +130,8 @@ public record VmFinding(
     /// Returns what the findings that are [#merged] with this one have in common.
     public VmFinding commonPart() {
         if (kind == Kind.UNMANAGED
+                || kind == Kind.SHARED_DISK
+                || kind == Kind.SHARED_IDENTITY
                 || kind == Kind.NO_HYPERVISOR
                 || kind == Kind.NO_ACPI_SHUTDOWN
                 || kind == Kind.NO_PANIC_DEVICE)
@@ -142,6 +151,10 @@ public record VmFinding(
         String template =
                 switch (kind) {
                     case DISK_OUTDATED -> "a start of %1$s would lose data: %3$s";
+                    case SHARED_DISK, SHARED_IDENTITY -> "%1$s has %3$s";
+                    case BRIDGE_WAITS ->
+                            "the bridge %3$s on %2$s makes each new port wait for the spanning tree";
+                    case BRIDGE_MTU -> "not all hosts have the bridge %3$s, as %2$s has";
                     case MOUNT_HANGS -> "the mount %3$s does not answer on %2$s";
                     case STATE_NOT_RESTORED ->
                             "%1$s was started on %2$s without libvirt's hook, and its TPM state or UEFI variables are not the saved ones";
@@ -206,6 +219,14 @@ public record VmFinding(
                             host.isPresent() && adopts
                                     ? "Update the definition: systole edit %1$s --from-guest"
                                     : "Name the right image in the definition: systole edit %1$s";
+                    case SHARED_DISK ->
+                            "Two guests that write to one disk destroy it. Give one of them a copy, or mark the disk as <shareable/>: systole edit %1$s";
+                    case SHARED_IDENTITY ->
+                            "Guests with one UUID can't be on one host, and those with one MAC address lose each other's traffic. For another address: `systole edit %1$s`. For another UUID, remove the VM and add it again.";
+                    case BRIDGE_WAITS ->
+                            "A guest that migrates there has no network for up to 30 s. Switch STP off on that bridge, for example by `nmcli connection modify %3$s bridge.stp no`.";
+                    case BRIDGE_MTU ->
+                            "A guest that migrates to a host with a smaller MTU loses its large packets. Set the same on all hosts.";
                     case MOUNT_HANGS ->
                             "Guests that use it stand still, or can't start. Check its server and the network.";
                     case STATE_NOT_RESTORED ->

@@ -2,6 +2,7 @@ package io.systole.control.cluster.view;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.CutOffNote;
+import io.systole.cib.status.ForeignGuest;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.CutOffNotes;
@@ -303,7 +304,7 @@ public record ClusterView(
                 /* clones= */ List.of());
     }
 
-    /// Returns the state of a drained host that is settled. It is blocked by VMs in doubt, by active resources and, if
+    /// Returns the state of a drained host that is settled. It is blocked by VMs in doubt, by active resources, by foreign guests and, if
     /// nothing is active, by failed resources that are unmanaged.
     private HostState blockedOrEmpty(NodeName host, SortedSet<String> active) {
         List<PrimitiveState> there =
@@ -324,6 +325,16 @@ public record ClusterView(
             for (PrimitiveState state : there)
                 if (state.migratable() && !state.managed())
                     remaining.add(explainStay(state.id(), host, there));
+        for (ForeignGuest guest : snapshot.observe().foreignGuests(host)) {
+            String because = "it runs there outside the cluster";
+            remaining.add(
+                    new HostState.Remaining(
+                            guest.name(),
+                            because,
+                            guest.remedy(),
+                            /* failures= */ List.of(),
+                            /* kind= */ because));
+        }
         List<String> exhausted =
                 there.stream()
                         .filter(PrimitiveState::hasUsedUpAttempts)

@@ -4,26 +4,33 @@ import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.report.PastFencing;
+import io.systole.control.cluster.report.ServiceReport;
 import io.systole.model.NodeName;
 import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.Why;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Turns the scheduler's reasons into sentences for an operator. Unlike the scheduler, it knows of drains and of failed fencings.
 ///
 /// @param fencings the latest first
-public record OperatorReasonText(Element document, List<PastFencing> fencings) {
+/// @param withheldRestarts by VM, why its host does not restart it for its failed check
+public record OperatorReasonText(
+        Element document, List<PastFencing> fencings, Map<String, String> withheldRestarts) {
     /// Leaves the scheduler's sentences unchanged.
     public static final OperatorReasonText NONE = of(Element.of("cib"));
 
     public static OperatorReasonText of(Element document) {
-        return new OperatorReasonText(document, List.of());
+        return new OperatorReasonText(document, List.of(), Map.of());
     }
 
     public static OperatorReasonText of(Snapshot cluster) {
-        return new OperatorReasonText(cluster.document(), cluster.reports().fencings());
+        return new OperatorReasonText(
+                cluster.document(),
+                cluster.reports().fencings(),
+                ServiceReport.withheldRestarts(cluster.hostReports(ServiceReport.TYPE)));
     }
 
     /// Describes what happens to a resource, in a sentence or two.
@@ -77,6 +84,8 @@ public record OperatorReasonText(Element document, List<PastFencing> fencings) {
         if (reason instanceof Reason.Requested(var resource, var request, _)
                 && isReturn(resource, request))
             return "%s ran on %s before the drain".formatted(resource, request.node());
+        if (reason instanceof Reason.Unhealthy it && withheldRestarts.containsKey(it.resource()))
+            return reason.sentence() + ". " + withheldRestarts.get(it.resource());
         return reason.sentence();
     }
 

@@ -12,6 +12,8 @@ import io.systole.control.cluster.edit.ResourceRelease;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.edit.TemporaryRule;
 import io.systole.model.NodeName;
+import io.systole.scheduler.hostfact.StartBans;
+import io.systole.scheduler.storage.StorageUse;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,6 +42,8 @@ public final class EarlierConfiguration {
                     "systole-edited",
                     "definition-edited",
                     "disks-followed",
+                    StorageUse.NOTE,
+                    StartBans.DISK_HOST,
                     HardStop.ATTRIBUTE,
                     CutOffNote.ATTRIBUTE,
                     CutOffNote.NETWORK_LOST,

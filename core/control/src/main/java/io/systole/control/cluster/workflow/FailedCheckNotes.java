@@ -15,7 +15,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Reads and writes the meta-attributes that mark VMs whose service check has failed. The script `check-guest` writes most of
 /// these notes; this class adds the failures that only an operation history shows, and removes outdated notes.
@@ -96,18 +95,16 @@ public final class FailedCheckNotes {
         if (failure.occasion() == FailedCheck.Occasion.OUTSIDE)
             return "Check the guests' network on %s, and on each host that can't reach it: the fault may be on either side."
                     .formatted(failure.host());
-        var reports = ServiceReport.byHost(cluster.hostReports(ServiceReport.TYPE));
+        var reports = cluster.hostReports(ServiceReport.TYPE);
         Optional<String> kept =
-                reports.values().stream()
-                        .flatMap(it -> Stream.ofNullable(it.kept().get(vm)))
-                        .findFirst();
+                Optional.ofNullable(ServiceReport.withheldRestarts(reports).get(vm));
         if (kept.isEmpty()
                 && check.get().restartAfter().isPresent()
-                && reports.containsKey(failure.host()))
+                && ServiceReport.byHost(reports).containsKey(failure.host()))
             return "It is restarted when its check has failed for %d s. To prevent that: systole check %s --pause 1h"
                     .formatted(check.get().restartAfter().get().toSeconds(), vm);
-        return kept.map("It is not restarted, because %s. "::formatted).orElse("")
-                + "Repair the service in the guest, or restart it: systole restart "
+        return kept.map(it -> it + " ").orElse("")
+                + "Repair the service in the guest, or restart it (a dead guest with --hard): systole restart "
                 + vm;
     }
 

@@ -13,6 +13,8 @@ public record DeviceChange(Kind kind, String key, String defined, String used) {
         IMAGE,
         /// Like [#IMAGE], and the defined image is a backing file of the used one.
         OVERLAY,
+        /// A block job writes to another image, to which the guest may switch at any moment.
+        MIRROR,
         /// A read-only drive has another image.
         MEDIUM,
         /// A device, memory or CPUs were added or removed.
@@ -24,9 +26,10 @@ public record DeviceChange(Kind kind, String key, String defined, String used) {
         return kind == Kind.IMAGE || kind == Kind.OVERLAY;
     }
 
-    /// Converts a change for which [#isOfImage] holds.
+    /// Converts a change for which [#isOfImage] holds, or a [Kind#MIRROR].
     public OutdatedDisk asOutdatedDisk() {
-        return new OutdatedDisk(key.substring(key.indexOf(':') + 1), defined, used);
+        return new OutdatedDisk(
+                key.substring(key.indexOf(':') + 1), defined, used, kind != Kind.MIRROR);
     }
 
     public static String keyOfDisk(String target) {

@@ -49,6 +49,23 @@ public final class DomainComparison {
                 .pairs.stream().map(Pair::change).toList();
     }
 
+    /// Returns the destinations of a running guest's block copies and active commits.
+    public static List<DeviceChange> mirrors(Definition guest) {
+        if (!guest.text().contains("<mirror")) return List.of();
+        return DomainDisk.in(guest)
+                .flatMap(disk ->
+                        disk
+                                .mirror()
+                                .map(it ->
+                                        new DeviceChange(
+                                                Kind.MIRROR,
+                                                DeviceChange.keyOfDisk(disk.target()),
+                                                disk.image(),
+                                                it))
+                                .stream())
+                .toList();
+    }
+
     /// Returns the disk images of a libvirt definition, in every form in which a [DeviceChange] may name them.
     public static List<String> images(Definition definition) {
         return DomainXml.below(new XmlText(definition.text()).root(), "devices", "disk")

@@ -3,6 +3,8 @@ package io.systole.control.guest.definition;
 import io.systole.cib.document.Element;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Reads a `<disk>` element of a libvirt domain XML.
 record DomainDisk(Element element) {
@@ -27,6 +29,27 @@ record DomainDisk(Element element) {
                         source.attribute("protocol")
                                 .map(it -> it + ":" + source.attribute("name", "")))
                 .orElseGet(() -> path(parent));
+    }
+
+    /// Returns the disks of a definition; none for `xl`.
+    static Stream<DomainDisk> in(Definition domain) {
+        return domain.kind() == Definition.Kind.LIBVIRT
+                ? DomainXml.below(new XmlText(domain.text()).root(), "devices", "disk")
+                        .map(DomainDisk::new)
+                : Stream.empty();
+    }
+
+    /// Returns the destination of its block job.
+    Optional<String> mirror() {
+        return element.child("mirror").map(DomainDisk::image).filter(it -> !it.isEmpty());
+    }
+
+    /// Returns whether the guest's writes stay in this image, and no other guest is meant to write there.
+    boolean isExclusive() {
+        return isWritable()
+                && !isTransient()
+                && element.child("shareable").isEmpty()
+                && !image().isEmpty();
     }
 
     String target() {

@@ -53,6 +53,8 @@ public interface DomainHosts {
         UNDEFINE,
 
         DISABLE_AUTOSTART,
+        /// Runs `systole scheduler use systole`, with the subject `--plan` or `--yes` as its option. Absent without Systole's package.
+        USE_SYSTOLE,
         /// Runs the service check of a resource, and prints the output of `check-guest now`.
         CHECK
     }

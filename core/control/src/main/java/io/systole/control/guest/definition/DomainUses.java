@@ -237,6 +237,15 @@ final class DomainUses {
         os.children("acpi")
                 .flatMap(it -> it.children("table"))
                 .forEach(it -> use(Role.READ_ONLY, it.text().strip()));
+        // From libvirt 12.1 on, some firmware keeps its variables here instead.
+        if (os.child("varstore").isPresent()) {
+            use(
+                    Role.NVRAM,
+                    os.child("varstore")
+                            .flatMap(it -> it.attribute("path"))
+                            .orElse("/var/lib/libvirt/qemu/varstore/%s.json".formatted(name)));
+            return;
+        }
         Optional<Element> nvram = os.child("nvram");
         boolean isUefi =
                 hasFlash || os.attribute("firmware", "").equals("efi") || nvram.isPresent();

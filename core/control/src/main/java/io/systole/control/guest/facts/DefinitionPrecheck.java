@@ -9,6 +9,7 @@ import io.systole.control.guest.definition.HostUse;
 import io.systole.control.guest.definition.ParseResult;
 import io.systole.control.guest.migration.Hypervisor.Guest;
 import io.systole.control.guest.migration.PrecheckResult;
+import io.systole.scheduler.hostfact.StartBans;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,8 +59,7 @@ public final class DefinitionPrecheck {
                             MissedPrecheck.Reason.FILES,
                             invalid.in(vm.definition().orElse("")).replaceFirst("\\.$", "")));
         // With --copy-storage-all libvirt creates the disks on the target.
-        boolean copiesDisks =
-                vm.parameters().getOrDefault("migrate_options", "").contains("--copy-storage");
+        boolean copiesDisks = StartBans.copiesDisks(vm.parameters());
         for (HostUse use : definition().map(Definition::uses).orElse(List.of())) {
             if (use.isRequiredFile()
                     && use.source().startsWith("/")

@@ -53,7 +53,8 @@ public final class GuestTracker {
         var outdated = new ArrayList<OutdatedDisk>();
         var findings = new ArrayList<PrecheckResult.Found>();
         for (DeviceChange change : report.changes()) {
-            if (isEditedInFile(change.key(), pending, report)) continue;
+            if (change.kind() == DeviceChange.Kind.MIRROR
+                    || isEditedInFile(change.key(), pending, report)) continue;
 
             if (change.isOfImage()) outdated.add(change.asOutdatedDisk());
             else
@@ -71,6 +72,7 @@ public final class GuestTracker {
                 && !notes.outdatedDisks().isEmpty()
                 && !isCurrent(report, notes, areCopiesEqual))
             notes.outdatedDisks().stream()
+                    .filter(OutdatedDisk::isCertain)
                     .filter(disk ->
                             !isEditedInFile(DeviceChange.keyOfDisk(disk.target()), pending, report))
                     // Without a version, the note is dropped if the file still names the old image:
@@ -80,8 +82,15 @@ public final class GuestTracker {
                                     || !report.images().contains(disk.defined()))
                     .map(disk -> withPresentImage(disk, report))
                     .forEach(outdated::add);
+        List<OutdatedDisk> mirrors =
+                report.changes().stream()
+                        .filter(it -> it.kind() == DeviceChange.Kind.MIRROR)
+                        .map(DeviceChange::asOutdatedDisk)
+                        .toList();
         return new Verdict(
-                notes.withOutdatedDisks(outdated).withPendingEdits(pending.stream()),
+                notes.withOutdatedDisks(outdated)
+                        .withFurtherOutdatedDisks(mirrors)
+                        .withPendingEdits(pending.stream()),
                 !byHand.isEmpty(),
                 findings);
     }

@@ -2,6 +2,7 @@ package io.systole.control.guest.facts;
 
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.ActiveOnHost;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.report.VmFinding;
 import io.systole.control.cluster.view.Snapshot;
@@ -9,9 +10,12 @@ import io.systole.control.cluster.view.UnfinishedMigrations;
 import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.hostfact.StartBans;
 import io.systole.scheduler.storage.StorageUse;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -49,6 +53,28 @@ public final class StorageNotes {
         return changed != document
                         && cluster.policy() == Policy.CONTINUITY
                         && new UnfinishedMigrations(cluster).endangers(changed).isEmpty()
+                ? changed
+                : document;
+    }
+
+    /// Returns the CIB in which this host is noted for the VMs that run here, and whose migrations copy their disks.
+    public static Element withDiskHosts(Snapshot cluster, NodeName host, Set<String> running) {
+        Element document = cluster.document();
+        Element changed = document;
+        // Most clusters need no evaluation of parameters.
+        if (CibValues.entries(document, "resources")
+                .flatMap(Element::selfAndDescendants)
+                .noneMatch(it ->
+                        StartBans.copiesDisks(
+                                Map.of(it.attribute("name", ""), it.attribute("value", "")))))
+            return document;
+        for (String vm : new TreeSet<>(running))
+            if (StartBans.copiesDisks(cluster.observe().parameters(vm, host))
+                    && !ResourceSettings.value(document, vm, StartBans.DISK_HOST)
+                            .equals(Optional.of(host.value()))
+                    && ActiveOnHost.hosts(document, vm).equals(List.of(host)))
+                changed = ResourceSettings.with(changed, vm, StartBans.DISK_HOST, host.value());
+        return changed != document && new UnfinishedMigrations(cluster).endangers(changed).isEmpty()
                 ? changed
                 : document;
     }

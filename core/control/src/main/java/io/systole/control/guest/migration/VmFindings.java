@@ -39,15 +39,15 @@ public final class VmFindings {
                                 .orElse(false));
         DefinitionNotes.all(document)
                 .forEach((vm, notes) -> {
-                    for (OutdatedDisk disk : notes.outdatedDisks())
-                        found.add(
-                                new VmFinding(
-                                        vm,
-                                        ActiveOnHost.hosts(document, vm).stream()
-                                                .filter(it -> CibValues.isOnline(document, it))
-                                                .findFirst(),
-                                        Kind.DISK_OUTDATED,
-                                        disk.describe()));
+                    for (OutdatedDisk disk : notes.outdatedDisks()) {
+                        Optional<NodeName> host =
+                                ActiveOnHost.hosts(document, vm).stream()
+                                        .filter(it -> CibValues.isOnline(document, it))
+                                        .findFirst();
+                        // A block job that is still running has a finding of its own.
+                        if (disk.isCertain() || host.isEmpty())
+                            found.add(new VmFinding(vm, host, Kind.DISK_OUTDATED, disk.describe()));
+                    }
                     for (NodeName host : notes.outdatedHosts())
                         if (CibValues.isOnline(document, host))
                             found.add(
@@ -108,6 +108,18 @@ public final class VmFindings {
                                             .putIfAbsent(host, it));
             }
         });
+        // A host without its storage, as a drained one, has read no definition and so names no
+        // bridge.
+        found.removeIf(it ->
+                it.kind() == Kind.BRIDGE_MTU
+                        && results.values().stream()
+                                .filter(all ->
+                                        all.stream()
+                                                .anyMatch(PrecheckResult.Defined.class::isInstance))
+                                .allMatch(all ->
+                                        all.contains(
+                                                new PrecheckResult.Found(
+                                                        it.resource(), it.kind(), it.subject()))));
         List<NodeName> online =
                 CibValues.hosts(document).keySet().stream()
                         .filter(it -> CibValues.isOnline(document, it))

@@ -43,6 +43,13 @@ public interface DefinitionHelper {
     List<OutdatedDisk> compareImages(String vm, DefinitionVersion current, List<NodeName> witnesses)
             throws IOException;
 
+    /// @param disks  for each VM that could be examined
+    /// @param errors why the others could not
+    record NewerDisks(Map<String, List<OutdatedDisk>> disks, List<String> errors) {}
+
+    /// Looks for images with later writes than those in this host's copies; see `NewerImages`.
+    NewerDisks findNewerImages(List<String> vms) throws IOException;
+
     /// Writes the version after `current` on this host and its `peers`. In it, `devices` have the images that the guest uses.
     NewVersion follow(
             String vm, DefinitionVersion current, List<String> devices, List<NodeName> peers)

@@ -206,8 +206,8 @@ public final class GuestFollower {
                 changed = EditedDefinitions.withRestartNeeded(changed, vm, clock.instant());
             if (!verdict.notes().equals(notes)) changed = verdict.notes().in(changed, vm);
             // Without a version, Systole does not manage the definition. Tell the operator once.
-            if (notes.version().isEmpty() && notes.outdatedDisks().isEmpty())
-                for (OutdatedDisk disk : verdict.notes().outdatedDisks())
+            if (notes.version().isEmpty() && notes.abandonedDisks().isEmpty())
+                for (OutdatedDisk disk : verdict.notes().abandonedDisks())
                     log.accept(
                             "%1$s will not be started again, because %2$s. To update the definition: systole edit %1$s --from-guest"
                                     .formatted(vm, disk.describe()));
@@ -224,7 +224,7 @@ public final class GuestFollower {
         for (GuestReport report : reports)
             Optional.ofNullable(verdicts.get(report.vm()))
                     // With an outdated disk, `follow` records the version.
-                    .filter(it -> it.notes().outdatedDisks().isEmpty())
+                    .filter(it -> it.notes().abandonedDisks().isEmpty())
                     .flatMap(it -> it.notes().version())
                     .filter(it -> !report.isByHand() && !it.digest().equals(report.digest()))
                     .ifPresent(it -> recorded.put(report.vm(), it));
@@ -239,7 +239,7 @@ public final class GuestFollower {
 
     /// Writes a new version of a managed definition with the guest's disks, and removes the note of the outdated ones.
     private void follow(String vm, DefinitionNotes notes) throws IOException {
-        List<OutdatedDisk> disks = notes.outdatedDisks();
+        List<OutdatedDisk> disks = notes.abandonedDisks();
         if (disks.isEmpty() || notes.version().isEmpty()) return;
         List<String> devices =
                 disks.stream().map(it -> DeviceChange.keyOfDisk(it.target())).toList();

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Finds the VMs whose guests may run on a host, without running the scheduler. The root helper skips those that don't.
 final class PossibleGuests {
@@ -35,11 +36,15 @@ final class PossibleGuests {
                     && active.on(new NodeName(it.source())).contains(it.resource()))
                 here.add(it.resource());
         here.addAll(strays(host, document, histories, active, now));
-        return ResourceSettings.all(document)
-                .filter(it -> it.is("primitive") && mayBeVm(it))
-                .map(Element::id)
+        return vms(document)
                 .filter(it -> here.contains(it) || histories.entries(host.value(), it).isEmpty())
                 .toList();
+    }
+
+    static Stream<String> vms(Element document) {
+        return ResourceSettings.all(document)
+                .filter(it -> it.is("primitive") && mayBeVm(it))
+                .map(Element::id);
     }
 
     /// Returns the VMs that may have a stray guest here, and have no guest elsewhere. A second guest is left out, because it would

@@ -74,6 +74,17 @@ public final class StorageResources {
                     .toList();
         }
 
+        /// Returns the resources that provide these sources of disks; empty if that is unknown, as for a volume of a pool.
+        public Optional<List<String>> resources(List<String> sources) {
+            return sources.stream().allMatch(it -> it.startsWith("/"))
+                    ? Optional.of(
+                            sources.stream()
+                                    .flatMap(it -> resource(it).stream())
+                                    .distinct()
+                                    .toList())
+                    : Optional.empty();
+        }
+
         private String realPath(String path) {
             return StoragePaths.asDirectory(names(path).findFirst().orElseThrow());
         }

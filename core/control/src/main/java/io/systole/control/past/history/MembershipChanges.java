@@ -2,6 +2,7 @@ package io.systole.control.past.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
+import io.systole.cib.status.StateOrigin;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
@@ -113,7 +114,7 @@ final class MembershipChanges {
     /// cut off just after its CIB manager had restarted, or a fencing was missed. A new DC records each host that it has never
     /// met as down, so its word counts only for a host that has asked to shut down.
     private Kind departure(Element entry, NodeName host, State was) {
-        if (was == State.LOST || isWrittenAfterFencing(entry)) return Kind.FENCED;
+        if (was == State.LOST || (StateOrigin.of(entry) == StateOrigin.FENCING)) return Kind.FENCED;
         if (wasShuttingDown(host)) return Kind.LEFT;
         boolean isAssumed =
                 entry.attribute("crm-debug-origin", "").equals("do_state_transition")
@@ -148,7 +149,8 @@ final class MembershipChanges {
     /// Returns the state of a host that is newly recorded as down. Without a shutdown or a fencing, it may be joining, or only be
     /// out of reach.
     private State stateOfDownHost(Element document, Element entry, NodeName host, State was) {
-        if (isWrittenAfterFencing(entry) || wasShuttingDown(host)) return State.OFF;
+        if ((StateOrigin.of(entry) == StateOrigin.FENCING) || wasShuttingDown(host))
+            return State.OFF;
         if (was == State.ONLINE && isStaying(document, host)) return State.ONLINE;
         boolean isEmpty = ActiveOnHost.on(document, host).isEmpty();
         return isEmpty && !CibValues.mayRunUnreached(document, host) ? State.OFF : State.LOST;
@@ -186,16 +188,9 @@ final class MembershipChanges {
     /// the CIB of the fencing itself was missed, the erased history of an absent host counts, although a CIB manager that has
     /// just restarted lacks that history, too.
     private static boolean showsFencing(Element document, Element state, NodeName host) {
-        return isWrittenAfterFencing(state)
+        return (StateOrigin.of(state) == StateOrigin.FENCING)
                 || (!CibValues.isMember(document, host)
                         && state.selfAndDescendants().noneMatch(it -> it.is("lrm_rsc_op")));
-    }
-
-    /// Returns whether Pacemaker has written the state because of a fencing. `crm-debug-origin` names the function that
-    /// wrote it.
-    private static boolean isWrittenAfterFencing(Element state) {
-        String origin = state.attribute("crm-debug-origin", "");
-        return origin.contains("stonith") || origin.contains("fenc");
     }
 
     /// Returns the uncloned resources that ran on the host when it was last online, without the leftovers of migrations.

@@ -9,6 +9,7 @@ import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.AutomaticRestarts;
 import io.systole.control.cluster.workflow.CheckSettings;
+import io.systole.control.cluster.workflow.ServiceCheck;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -85,7 +86,9 @@ public record CheckService(String resource, Optional<CheckSettings> check)
         notes.add(
                 "After a start of %s its dependants wait until the check %s passes, for at most %d s. It is repeated after each migration."
                         .formatted(
-                                resource, check.get().spec(), check.get().timeout().toSeconds()));
+                                resource,
+                                ServiceCheck.name(check.get().spec()),
+                                check.get().timeout().toSeconds()));
         notes.addAll(regularNotes(check.get(), plan.before()));
         List<NodeName> remote = RemoteNodes.in(plan.changed());
         if (!remote.isEmpty())
@@ -143,7 +146,9 @@ public record CheckService(String resource, Optional<CheckSettings> check)
     public Progress progress(ClusterView view) {
         if (!view.isSettled(resource)) return new Progress.UnderWay(/* note= */ "");
         return new Progress.Done(
-                check.map(it -> "%s is checked by %s.".formatted(resource, it.spec()))
+                check.map(it ->
+                                "%s is checked by %s."
+                                        .formatted(resource, ServiceCheck.name(it.spec())))
                         .orElse(resource + " is no longer checked."));
     }
 

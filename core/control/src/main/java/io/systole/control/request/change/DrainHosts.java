@@ -36,7 +36,10 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         boolean isCopyAtRisk =
                 !plan.before().policy().has(Behavior.KEEP_LAST_COPY)
                         && !plan.before().lastCopiesOn(hosts).isEmpty();
-        if (isCopyAtRisk) return obstacles(plan);
+        // A stock scheduler on the DC would stop their storage.
+        if (isCopyAtRisk
+                || (!plan.before().policy().has(Behavior.HOLD_WITHOUT_CONSENT)
+                        && hasForeignGuests(plan))) return obstacles(plan);
         return isPartly
                 ? Optional.empty()
                 : obstacles(plan).map(it -> it.followedBy(nextStep(plan)));
@@ -50,10 +53,11 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         if (!copies.isEmpty()) return Optional.of(new RequestRefusal.LastCopy(copies.getFirst()));
         Snapshot after = plan.after();
         // All transitions are simulated only if something may stay on its host: a held resource,
-        // a VM in doubt that needs an operator, or an unmanaged resource.
+        // a VM in doubt that needs an operator, a foreign guest, or an unmanaged resource.
         boolean mayStay =
                 !plan.impact().stays().isEmpty()
                         || !plan.blockingDoubts().isEmpty()
+                        || hasForeignGuests(plan)
                         || after.observe().primitives().stream().anyMatch(it -> !it.managed());
         if (!mayStay) return Optional.empty();
         var finalView = ClusterView.atRest(after.atRest());
@@ -65,6 +69,10 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         return obstacles.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new RequestRefusal.HostsBlocked(obstacles));
+    }
+
+    private boolean hasForeignGuests(ChangePlan plan) {
+        return hosts.stream().anyMatch(it -> !plan.before().observe().foreignGuests(it).isEmpty());
     }
 
     /// Returns the hosts that can't be shut down when they are empty.

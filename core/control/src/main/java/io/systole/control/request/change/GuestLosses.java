@@ -2,11 +2,16 @@ package io.systole.control.request.change;
 
 import static java.util.stream.Collectors.joining;
 
+import io.systole.cib.status.ClusterShutdown;
+import io.systole.cib.status.ForeignGuest;
 import io.systole.control.cluster.report.VmFinding;
 import io.systole.control.cluster.report.VmFinding.Kind;
 import io.systole.control.guest.migration.VmFindings;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
+import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -62,7 +67,33 @@ public record GuestLosses(ChangePlan plan) {
     /// Returns the refusal of a plan that loses data. Consent to an interruption does not cover a loss of data. A VM that
     /// is stopped or started even without the request is no reason to refuse it.
     Optional<String> ofData() {
-        return refusalForLostState().or(this::refusalForOutdatedDisks);
+        return refusalForLostState()
+                .or(this::refusalForOutdatedDisks)
+                .or(this::refusalForForeignGuests);
+    }
+
+    /// Refuses the stop of storage that a guest outside the cluster uses.
+    private Optional<String> refusalForForeignGuests() {
+        Observation before = plan.before().observe();
+        if (ClusterShutdown.isInForce(plan.changed())
+                || plan.before().hosts().stream()
+                        .allMatch(it -> before.foreignGuests(it).isEmpty()))
+            return Optional.empty();
+        Observation after = plan.after().atRest().observe();
+        var reasons = new ArrayList<String>();
+        for (NodeName host : plan.before().hosts())
+            for (ForeignGuest guest : before.foreignGuests(host)) {
+                var stopped = new ArrayList<>(before.storageBeneath(guest, host));
+                stopped.removeAll(after.storageBeneath(guest, host));
+                if (!stopped.isEmpty())
+                    reasons.add(
+                            "%s, and would lose %s. First %s."
+                                    .formatted(
+                                            guest.describe(host),
+                                            NameList.and(stopped),
+                                            guest.remedy()));
+            }
+        return Optional.of(String.join("\n", reasons)).filter(it -> !it.isEmpty());
     }
 
     private Optional<String> refusalForLostState() {

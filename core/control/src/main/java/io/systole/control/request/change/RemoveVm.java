@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.Dependencies;
+import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.edit.NameLookup;
 import io.systole.control.cluster.edit.ReferenceRemover;
 import io.systole.control.cluster.edit.ResourceRelease;
@@ -11,6 +12,7 @@ import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.edit.TargetRole;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.model.NameList;
+import io.systole.model.NodeName;
 import io.systole.scheduler.explain.ResourceChange;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,8 +64,8 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
         List<String> needs = needs(plan);
         if (!isStopping && !hosts.isEmpty() && !needs.isEmpty())
             notes.add(
-                    "Warning: the cluster no longer waits for %s before it stops %s, for example in a drain."
-                            .formatted(vm, NameList.and(needs)));
+                    "%s can't be emptied while %s runs there, and keeps %s for it."
+                            .formatted(NameLookup.list(hosts), vm, NameList.and(needs)));
         return notes;
     }
 
@@ -110,6 +112,13 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
                         .findFirst();
         if (doubt.isPresent()) return RequestRefusal.of(doubt.get().describe());
         if (isStopping) return RefusalReasons.whyNotStopped(plan, vm);
+        // The host needs a second to report the guest, and the drain would stop its storage at
+        // once.
+        for (NodeName host : ActiveOnHost.hosts(plan.before().document(), vm))
+            if (Drain.isOn(plan.before().document(), host))
+                return RequestRefusal.of(
+                        "%s runs on %s, which is being drained. Add --stop, or first: systole undrain %2$s --stay"
+                                .formatted(vm, host));
         // The release switches off the cluster option that stops removed resources. Refuse if the
         // plan would stop the VM all the same.
         return plan.schedule().explanation().summary().changes().stream()

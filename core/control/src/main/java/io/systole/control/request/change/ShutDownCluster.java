@@ -4,12 +4,14 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.ClusterShutdown;
+import io.systole.cib.status.ForeignGuest;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.cluster.workflow.ShutdownSteps;
 import io.systole.model.Interval;
 import io.systole.model.NameList;
+import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,6 +117,12 @@ public record ShutDownCluster(boolean powersOff, Optional<Duration> within) impl
                     "The operations under way must end first, which takes extra time. Migrations are aborted if they can be.");
         List<String> left = ShutdownSteps.running(plan.after().atRest());
         if (!left.isEmpty()) notes.add(leftRunning(left));
+        // A failing power supply does not wait, so this is no refusal.
+        for (NodeName host : plan.before().hosts())
+            for (ForeignGuest guest : plan.before().observe().foreignGuests(host))
+                notes.add(
+                        "Warning: %s, and is not shut down, although its storage may stop. Shut it down first."
+                                .formatted(guest.describe(host)));
         if (powersOff) notes.add(powerOff(plan.before()));
         return notes;
     }

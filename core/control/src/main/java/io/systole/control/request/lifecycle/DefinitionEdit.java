@@ -71,6 +71,8 @@ final class DefinitionEdit {
                         ? DomainEditor.withUuid(written, former.orElseThrow().uuid())
                         : written;
         checkIdentity(definition);
+        if (!isForced)
+            new IdentityCheck(hosts, List.of(vm.id())).claim(vm.id(), definition, former);
         Optional<Definition> guest = vm.dump(hosts, Verb.DUMP_LIVE, definition.name());
         List<DeviceChange> changes =
                 former.or(() -> guest)

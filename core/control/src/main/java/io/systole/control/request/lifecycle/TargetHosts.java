@@ -5,6 +5,7 @@ import io.systole.control.guest.definition.DomainHosts;
 import io.systole.control.guest.definition.DomainHosts.Call;
 import io.systole.control.guest.definition.DomainHosts.Outcome;
 import io.systole.control.guest.definition.DomainHosts.Reply;
+import io.systole.control.guest.definition.DomainHosts.Verb;
 import io.systole.control.guest.migration.Hypervisor.Guest;
 import io.systole.control.guest.migration.PrecheckPolicy;
 import io.systole.control.request.execution.OperatedCluster;
@@ -51,6 +52,20 @@ public final class TargetHosts {
         return PrecheckPolicy.defined(cluster.snapshot(), here);
     }
 
+    /// Has a host switch to Systole's scheduler, and returns what it has printed.
+    ///
+    /// @param option `--plan`, `--yes`, or empty
+    public String useSystole(NodeName host, String option) {
+        var call = new Call(Verb.USE_SYSTOLE, option);
+        Reply reply = domainHosts.execute(host, List.of(call)).getFirst();
+        if (reply.outcome() == Outcome.ABSENT)
+            throw new VmFailure(
+                    VmFailure.Kind.UNREACHABLE,
+                    "Install Systole's package on %s first. %s".formatted(host, UNCHANGED));
+        if (reply.isError()) throw failure(host, call, reply, "Repeat the command to continue.");
+        return reply.text().strip();
+    }
+
     List<NodeName> answering() {
         return List.copyOf(answering);
     }
@@ -94,6 +109,11 @@ public final class TargetHosts {
         Reply reply = domainHosts.execute(host, List.of(call)).getFirst();
         if (reply.outcome() == Outcome.UNREACHABLE) throw failure(host, call, reply, UNCHANGED);
         return reply;
+    }
+
+    /// Sends several calls to a host and returns the replies, whatever they are.
+    List<Reply> attemptAll(NodeName host, List<Call> calls) {
+        return domainHosts.execute(host, calls);
     }
 
     /// Like [#attempt(NodeName, Call)], for several hosts at once.
@@ -169,6 +189,7 @@ public final class TargetHosts {
                     case LIST -> "The hypervisor can't be asked";
                     case DUMP, DUMP_LIVE, READ, READ_COPY, LOCATE, VALIDATE ->
                             call.subject() + " can't be read";
+                    case USE_SYSTOLE -> "The scheduler can't be switched";
                     case CHECK -> call.subject() + " can't be checked";
                     case WRITE -> call.subject() + " can't be written";
                     case SAVE_STATE -> "The state of %s can't be saved".formatted(call.subject());

@@ -286,6 +286,12 @@ public final class VmImporter {
     }
 
     private VmProcedure procedure() {
+        if (!choices.isForced() && !candidates.isEmpty()) {
+            var identities = new IdentityCheck(hosts, ids);
+            candidates.forEach(it ->
+                    identities.claim(
+                            it.id(), it.found().definition(), /* former= */ Optional.empty()));
+        }
         var storage = new StorageLocator(hosts, candidates.stream().flatMap(this::sources));
         var fileHosts = new LinkedHashMap<String, DefinitionCopies.FileHosts>();
         for (Candidate vm : candidates)

@@ -280,6 +280,12 @@ public final class ServiceSupervisor {
                                 .filter(it -> it.format().equals(report.format()))
                                 .isEmpty())) return;
         host.publish(report);
+        kept.forEach((vm, cause) -> {
+            if (!cause.equals(published.kept().get(vm)))
+                log.accept(
+                        "%s is not restarted, because %s. See `systole why %1$s`."
+                                .formatted(vm, cause));
+        });
         published = report;
     }
 }

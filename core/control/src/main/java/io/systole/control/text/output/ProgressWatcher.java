@@ -4,6 +4,7 @@ import io.systole.cib.status.FailedCheck;
 import io.systole.control.assessment.status.SuspicionText;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.CutOffNotes;
+import io.systole.control.cluster.edit.NameLookup;
 import io.systole.control.cluster.report.LeftoverDomain;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.workflow.DrainWithdrawal;
@@ -42,6 +43,9 @@ public final class ProgressWatcher {
 
     /// The VMs that were started again after their service check had failed.
     private final Set<String> restarted = new HashSet<>();
+
+    /// All resources in the scope that were started during the wait.
+    private final Set<String> started = new HashSet<>();
 
     private int reportedEventCount;
 
@@ -153,8 +157,14 @@ public final class ProgressWatcher {
         return Stream.concat(sentences.values().stream(), suspicion.stream()).toList();
     }
 
+    /// Whether a part of the resource has been started during the wait.
+    public boolean hasStarted(String resource) {
+        return !Collections.disjoint(started, NameLookup.parts(cluster.document(), resource));
+    }
+
     /// Records the failed service checks, and the restarts after them, for [#failedChecks(boolean)].
     private void recordCheckEvent(ClusterEvent event) {
+        if (event instanceof ClusterEvent.Started(var resource, _)) started.add(resource);
         if (event instanceof ClusterEvent.CheckFailed(var check))
             failedChecks.put(check.resource(), check);
         // If the check of a start has failed, this event is that same start, and no restart.

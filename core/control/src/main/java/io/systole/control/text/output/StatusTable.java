@@ -1,5 +1,6 @@
 package io.systole.control.text.output;
 
+import io.systole.cib.status.ForeignGuest;
 import io.systole.control.assessment.risk.ClusterStatus;
 import io.systole.control.assessment.status.HostStatus;
 import io.systole.control.assessment.status.MaintenanceAdvice;
@@ -16,6 +17,7 @@ import io.systole.control.text.format.HostStateText;
 import io.systole.control.text.format.MaintenanceText;
 import io.systole.control.text.format.ShutdownText;
 import io.systole.control.text.format.WrappedText;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -74,6 +76,19 @@ public final class StatusTable {
                 .filter(it -> !status.protection().remedy().equals(Optional.of(it)))
                 .ifPresent(lines::add);
         status.hosts().forEach(host -> host.quorumNote().ifPresent(lines::add));
+        for (HostStatus host : hosts)
+            if (host.state() != HostStatus.State.BLOCKED) {
+                var guests = view.snapshot().observe().foreignGuests(host.name());
+                if (!guests.isEmpty())
+                    lines.add(
+                            "Outside the cluster, and not protected, on %s: %s."
+                                    .formatted(
+                                            host.name(),
+                                            NameList.and(
+                                                    guests.stream()
+                                                            .map(ForeignGuest::name)
+                                                            .toList())));
+            }
         status.troubles().forEach(leftover -> lines.add(leftover.sentence()));
         List<VmFinding> findings =
                 VmFinding.merged(status.findings()).stream()

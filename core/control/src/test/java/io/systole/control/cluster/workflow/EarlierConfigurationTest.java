@@ -36,7 +36,8 @@ class EarlierConfigurationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"systole-edited", "definition-edited", "disks-followed"})
+    @ValueSource(
+            strings = {"systole-edited", "definition-edited", "disks-followed", "systole-storage"})
     void whatHappenedToADefinitionStays(String name) {
         assertStays(
                 ResourceSettings.with(plain, "web", name, "1"),

@@ -62,6 +62,18 @@ class GuestTrackerTest {
     }
 
     @Test
+    void theDestinationOfABlockJobIsNotedWhileItRuns() {
+        var mirror = new DeviceChange(DeviceChange.Kind.MIRROR, "disk:vda", "/a", "/b");
+        assertEquals(
+                List.of(new OutdatedDisk("vda", "/a", "/b", /* isCertain= */ false)),
+                look(FIRST, mirror));
+        assertEquals(List.of(), notes.abandonedDisks());
+        assertEquals(List.of(), look(FIRST));
+        look(FIRST, mirror);
+        assertEquals(OUTDATED, look(FIRST, PIVOT));
+    }
+
+    @Test
     void aVersionThatComesFromAnotherHostIsNoEdit() {
         notes = notes.withVersion(new DefinitionVersion(1, FIRST), List.of());
         look(FIRST);
