@@ -23,7 +23,7 @@ class ClearanceWaitTest {
               <resources><primitive id='db' class='ocf' provider='heartbeat' type='VirtualDomain'/></resources><constraints/>
             </configuration><status>
               <node_state id='1' uname='n1' in_ccm='true' crmd='online' join='member' expected='member'>
-                <transient_attributes id='1'><instance_attributes id='s'><nvpair id='i' name='#systole-images' value='-'/></instance_attributes></transient_attributes>
+                <transient_attributes id='1'><instance_attributes id='s'><nvpair id='i' name='#systole-images' value='none'/></instance_attributes></transient_attributes>
                 <lrm id='1'><lrm_resources><lrm_resource id='db' class='ocf' provider='heartbeat' type='VirtualDomain'>
                   <lrm_rsc_op id='db_last_0' operation='monitor' interval='0' call-id='1' rc-code='7' op-status='0' transition-key='1:1:7:x'/>
                 </lrm_resource></lrm_resources></lrm>

@@ -458,7 +458,7 @@ class HostFactsTest {
     }
 
     @Test
-    void underPacemakersPolicyTheFactsAreShownAndIgnored() {
+    void underPacemakersPolicyNoSecondGuestIsStartedEither() {
         cluster = cluster(DOCUMENT, Policy.PACEMAKER);
         cluster.resourceFaults().startByHand("db", N2);
         pass(10);
@@ -466,7 +466,8 @@ class HostFactsTest {
         assertSays(snapshot.observe().strays().getFirst().finding(), "runs twice, on n1 and n2");
         cluster.resourceFaults().crash("db", N1);
         pass(60);
-        assertTrue(calls.contains("start db n1"), calls::toString);
+        assertFalse(calls.contains("start db n1"), calls::toString);
+        assertEquals(List.of(N2), cluster.running().hosts("db"));
     }
 
     // ---- Facts that are wrong, and those of a healthy cluster.

@@ -220,7 +220,7 @@ final class Tables {
                             fence       | render command access request
                             maintenance | command access request
                             history     | render command access request
-                            vm          | command access request
+                            vm          | command access request scheduler
                             dependency  | command access request
                             live        | access status request fence maintenance history vm dependency
                             dev         | render command files access live

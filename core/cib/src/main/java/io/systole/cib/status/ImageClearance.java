@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 /// Decides whether a host has examined a VM's images since its unclean end. A guest may have taken a snapshot in its last second, and a
 /// start from its definition would then lose what it has written to the overlay.
 ///
-/// A host that makes such examinations has the transient attribute [#ATTRIBUTE], with an entry for each examined VM, or `-`. An entry has
+/// A host that makes such examinations has the transient attribute [#ATTRIBUTE], with an entry for each examined VM, or `none`. An entry has
 /// no time. It counts while the VM's histories, and those of the storage on that host, are unchanged.
 public final class ImageClearance {
     public static final String ATTRIBUTE = "#systole-images";
-    public static final String NONE = "-";
+    public static final String NONE = "none";
 
     private final List<Element> states;
     private final OperationHistories histories;

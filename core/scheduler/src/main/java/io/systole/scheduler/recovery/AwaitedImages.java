@@ -5,6 +5,8 @@ import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.ImageClearance;
 import io.systole.cib.status.OperationHistories;
+import io.systole.model.GuestCapability;
+import io.systole.model.GuestKind;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
@@ -16,6 +18,7 @@ import io.systole.scheduler.situation.Situation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -52,7 +55,9 @@ final class AwaitedImages {
     /// Systole manages a definition only where `systoled` runs, so there a report may be yet to come.
     private static boolean mayBeExamined(PlannedAction start) {
         return start.isOf(vm ->
-                vm.agent().type().equals("VirtualDomain")
+                GuestKind.of(vm.agent(), /* parameters= */ Map.of())
+                                .filter(it -> it.has(GuestCapability.FOLLOWED_DISKS))
+                                .isPresent()
                         && !(vm.top() instanceof Clone)
                         && (start.node()
                                         .flatMap(it -> it.attribute(ImageClearance.ATTRIBUTE))

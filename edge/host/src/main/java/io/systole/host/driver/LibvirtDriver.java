@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -177,7 +178,7 @@ sealed class LibvirtDriver implements GuestDriver permits QemuDriver, XenLibvirt
                                         .map(HostUse::source)
                                         .toList());
                 });
-        return found;
+        return Collections.unmodifiableMap(found);
     }
 
     @Override

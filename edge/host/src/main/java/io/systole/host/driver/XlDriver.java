@@ -155,7 +155,7 @@ final class XlDriver implements GuestDriver {
         var found = new HashMap<String, List<String>>();
         disks.forEach((domain, sources) -> found.put(XenDomain.guest(domain), sources));
         found.keySet().removeAll(known);
-        return found;
+        return Collections.unmodifiableMap(found);
     }
 
     private void updateDisks(Set<String> records, boolean isDue) throws IOException {

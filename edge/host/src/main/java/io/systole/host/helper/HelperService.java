@@ -248,7 +248,7 @@ public final class HelperService implements RootHelper {
         var found = new ArrayList<ForeignGuest>();
         guests.forEach(
                 (name, sources) -> found.add(new ForeignGuest(name, storage.resources(sources))));
-        return found;
+        return List.copyOf(found);
     }
 
     private void powerOff() throws IOException, ToolException {

@@ -41,7 +41,7 @@ record ImageRequests(GuestDrivers drivers, MountGuard mounts, ConfiguredVms clus
             } catch (IOException | UncheckedIOException | InvalidPathException failure) {
                 lines.add("* %s: %s".formatted(vm, FileErrors.describe(failure)));
             }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static Set<String> inUse(Collection<Definition> definitions) {

@@ -93,8 +93,9 @@ record PastConfigurationRoutes(
 
     private ApiResponse configuration(ApiRequest call) throws InterruptedException {
         String number = call.pathParameter("number");
+        Disclosure disclosure = call.disclosure();
         Element document = questions.work(() -> requireDocument(number));
-        return new Text(XML, xml(document, feed.present().document(), call.disclosure()), Map.of());
+        return new Text(XML, xml(document, feed.present().document(), disclosure), Map.of());
     }
 
     /// Returns the configuration section of a past CIB, or of the present one, as XML.

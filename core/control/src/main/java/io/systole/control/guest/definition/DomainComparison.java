@@ -83,7 +83,7 @@ public final class DomainComparison {
                                         && it.labels().contains(disk.defined()));
     }
 
-    private static boolean isDomainXml(Definition definition) {
+    static boolean isDomainXml(Definition definition) {
         return definition.kind() == Definition.Kind.LIBVIRT;
     }
 

@@ -33,7 +33,7 @@ record DomainDisk(Element element) {
 
     /// Returns the disks of a definition; none for `xl`.
     static Stream<DomainDisk> in(Definition domain) {
-        return domain.kind() == Definition.Kind.LIBVIRT
+        return DomainComparison.isDomainXml(domain)
                 ? DomainXml.below(new XmlText(domain.text()).root(), "devices", "disk")
                         .map(DomainDisk::new)
                 : Stream.empty();

@@ -22,7 +22,7 @@ public record GuestIdentity(Kind kind, String value) {
     public static List<GuestIdentity> of(Definition definition, UnaryOperator<String> realPath) {
         // For `xl`, the mode `w!` marks a disk that is meant to be shared.
         Stream<String> disks =
-                definition.kind() == Definition.Kind.LIBVIRT
+                DomainComparison.isDomainXml(definition)
                         ? DomainDisk.in(definition)
                                 .filter(DomainDisk::isExclusive)
                                 .map(DomainDisk::image)

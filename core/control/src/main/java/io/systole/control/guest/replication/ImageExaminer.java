@@ -136,7 +136,7 @@ public final class ImageExaminer {
     /// @param isFirst whether the root helper must show that it answers, before starts begin to wait for it
     private List<String> examine(Map<String, String> due, boolean isFirst) throws IOException {
         var entries = new HashSet<>(examined);
-        entries.retainAll(Set.copyOf(due.values()));
+        entries.retainAll(new HashSet<>(due.values()));
         List<String> vms =
                 withCurrentCopies(
                         due.keySet().stream()
