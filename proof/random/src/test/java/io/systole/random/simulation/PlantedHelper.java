@@ -3,6 +3,7 @@ package io.systole.random.simulation;
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.guest.definition.DeviceChange;
+import io.systole.control.guest.facts.CopyReport.State;
 import io.systole.control.guest.replication.DefinitionHelper;
 import io.systole.model.NodeName;
 import java.io.IOException;
@@ -43,7 +44,12 @@ record PlantedHelper(DefinitionHelper helper, Defect defect) implements Definiti
 
     @Override
     public Copies compare(Map<String, DefinitionVersion> versions) throws IOException {
-        return helper.compare(versions);
+        Copies found = helper.compare(versions);
+        if (defect != Defect.FORGETS_LACKING_HOSTS) return found;
+        // Otherwise the host would notice its old copy by itself, before any start.
+        return new Copies(
+                found.reports().stream().filter(it -> it.state() != State.OLDER).toList(),
+                found.errors());
     }
 
     @Override
