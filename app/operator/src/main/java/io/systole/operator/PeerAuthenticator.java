@@ -3,6 +3,7 @@ package io.systole.operator;
 import io.systole.control.cluster.access.UserRole;
 import io.systole.http.Authenticator;
 import io.systole.operator.peer.Peer;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -19,5 +20,10 @@ record PeerAuthenticator(Authenticator users, Predicate<String> isProof) impleme
     @Override
     public Optional<UserRole> roleOf(String user) {
         return user.equals(Peer.USER) ? Optional.of(UserRole.VIEWER) : users.roleOf(user);
+    }
+
+    @Override
+    public Instant lastPasswordChange() {
+        return users.lastPasswordChange();
     }
 }

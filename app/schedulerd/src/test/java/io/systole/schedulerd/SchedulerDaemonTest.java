@@ -19,6 +19,7 @@ import java.io.BufferedInputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -63,6 +64,8 @@ class SchedulerDaemonTest extends RunningDaemon {
             assertEquals(directory.resolve("inputs/pe-input-1.bz2").toString(), second);
         }
         end();
+        assertEquals(
+                "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(first)));
         try (var in =
                 new BZip2CompressorInputStream(
                         new BufferedInputStream(Files.newInputStream(first)))) {

@@ -51,10 +51,12 @@ public final class ApiServer implements AutoCloseable {
                         cluster.cluster(), cluster.time(), cluster.policy(), cluster.name());
         var queries = new QueryExecutor();
         var users =
-                new Users((user, password) ->
-                        authenticator
-                                .withPassword(user, password)
-                                .map(role -> CallerIdentifier.user(user, role)));
+                new Users(
+                        (user, password) ->
+                                authenticator
+                                        .withPassword(user, password)
+                                        .map(role -> CallerIdentifier.user(user, role)),
+                        authenticator::lastPasswordChange);
         List<Route> routes =
                 Api.routes(
                         cluster.cluster(),

@@ -2,6 +2,7 @@ package io.systole.http;
 
 import io.systole.control.cluster.access.UserRole;
 import io.systole.http.api.User;
+import java.time.Instant;
 import java.util.Optional;
 
 /// Verifies passwords and looks up the roles of users, for the [ApiServer].
@@ -35,4 +36,9 @@ public interface Authenticator {
     ///
     /// @return empty if the user is not let in
     Optional<UserRole> roleOf(String user);
+
+    /// Returns when any password was last changed, if that is known. Sessions that are older end.
+    default Instant lastPasswordChange() {
+        return Instant.EPOCH;
+    }
 }

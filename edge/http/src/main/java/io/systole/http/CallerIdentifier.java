@@ -7,11 +7,13 @@ import io.systole.http.api.User;
 import io.systole.http.api.Users;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.Optional;
 import jdk.net.ExtendedSocketOptions;
 import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.ConnectionMetaData;
+import org.eclipse.jetty.server.Request;
 
 /// Identifies the user of an HTTP request: by the peer of the UNIX socket, by a session cookie, or by basic authentication.
 record CallerIdentifier(Authenticator signIn, Users users) {
@@ -40,11 +42,19 @@ record CallerIdentifier(Authenticator signIn, Users users) {
         try {
             return switch (Connectors.kind(connection(context).getConnector())) {
                 case LOOPBACK -> true;
-                case UNIX_SOCKET, TLS -> localUser(user.name()).isPresent();
+                case UNIX_SOCKET -> localUser(user.name()).isPresent();
+                case TLS -> localUser(user.name()).isPresent() && !isOlderThanAPassword(context);
             };
         } catch (Refusal excluded) {
             return false;
         }
+    }
+
+    private boolean isOlderThanAPassword(Context context) {
+        Instant change = signIn.lastPasswordChange();
+        long began =
+                Request.getTimeStamp(ServletContextRequest.getServletContextRequest(context.req()));
+        return change.toEpochMilli() > began && !change.isAfter(Instant.now());
     }
 
     static ConnectionMetaData connection(Context context) {

@@ -190,7 +190,9 @@ class ApiTest {
         server.send("PUT", "/v1/wishes/db", "{\"kind\":\"avoid\",\"host\":\"kvm1\"}");
         for (int i = 0; i < requests.size(); i++) {
             String[] request = requests.get(i).split(" ");
-            var response = server.send(request[0], request[1] + "?reason=because%20" + i, "");
+            String consent = request[1].endsWith("stop") ? "&acceptOutages=true" : "";
+            var response =
+                    server.send(request[0], request[1] + "?reason=because%20" + i + consent, "");
             assertEquals(202, response.statusCode(), response.body());
             Element document = server.cluster.document();
             assertEquals(me, document.attribute("update-user", ""));

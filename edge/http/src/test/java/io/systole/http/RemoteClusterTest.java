@@ -254,6 +254,21 @@ class RemoteClusterTest {
     }
 
     @Test
+    void aSignInEndsWithItsPassword() throws Exception {
+        try (var server = TestServer.withSignIn();
+                var remote = RemoteCluster.connect(server(server, "anna", _ -> true))) {
+            server.changePassword();
+            assertThrows(RemoteException.class, () -> remote.cleanUp("db"));
+            server.cluster.changeStatus(document -> document.with("have-quorum", "0"));
+            assertThrows(
+                    RemoteException.class,
+                    () -> {
+                        for (int i = 0; i < 150; i++) remote.pause();
+                    });
+        }
+    }
+
+    @Test
     void whoLosesTheRightToSeeTheClusterDoesNotWaitForever() throws Exception {
         try (var server = TestServer.withSignIn();
                 var remote = RemoteCluster.connect(server(server, "anna", _ -> true))) {

@@ -3,6 +3,7 @@ package io.systole.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.ResourceSettings;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -81,6 +82,27 @@ class ResourceApiTest {
                 "/v1/resources/db/stop?acceptOutages=false",
                 "");
         assertEquals(Optional.empty(), setting("db", "target-role"));
+    }
+
+    @Test
+    void aStopAcceptsOnlyTheOutageOfItsOwnResource() throws Exception {
+        server.expect(409, "would be interrupted", "POST", "/v1/resources/db/stop", "");
+        server.expect(409, "would be interrupted", "POST", "/v1/resources/db/restart", "");
+        assertEquals(Optional.empty(), setting("db", "target-role"));
+        server.expect(202, "", "POST", "/v1/resources/mail/stop", "");
+    }
+
+    @Test
+    void aPinDoesNotStopItsVmUnasked() throws Exception {
+        server.change(it -> ResourceSettings.with(it, "mail", "allow-migrate", "false"));
+        server.change(it -> ResourceSettings.with(it, "mail", "on-drain", "relocate"));
+        String elsewhere =
+                ActiveOnHost.hosts(server.cluster.document(), "mail").getFirst().isSame("kvm1")
+                        ? "kvm2"
+                        : "kvm1";
+        String pin = "{'kind': 'pin', 'host': '%s'}".formatted(elsewhere);
+        server.expect(409, "mail would be interrupted", "PUT", "/v1/wishes/mail", pin);
+        server.expect(202, "", "PUT", "/v1/wishes/mail?acceptOutages=true", pin);
     }
 
     @Test

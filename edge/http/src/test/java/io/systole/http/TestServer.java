@@ -71,10 +71,23 @@ final class TestServer implements AutoCloseable {
         url = scheme + "://localhost:" + server.port();
     }
 
+    private volatile String password = "secret";
+    private volatile Instant passwordChange = Instant.EPOCH;
+
+    void changePassword() {
+        password = "another";
+        passwordChange = Instant.now();
+    }
+
     private final class FakeSignIn implements Authenticator {
         @Override
         public Optional<UserRole> withPassword(String user, String password) {
-            return password.equals("secret") ? roleOf(user) : Optional.empty();
+            return password.equals(TestServer.this.password) ? roleOf(user) : Optional.empty();
+        }
+
+        @Override
+        public Instant lastPasswordChange() {
+            return passwordChange;
         }
 
         @Override

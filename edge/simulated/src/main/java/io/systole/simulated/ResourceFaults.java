@@ -69,6 +69,11 @@ public final class ResourceFaults {
     /// The host on which a resource was killed, and whether a monitor or a migration will notice that.
     public record Crash(NodeName host, boolean isNoticed) {}
 
+    /// Removes the resource's agent from this host. Each call there fails, also a stop.
+    public void removeAgent(String resource, NodeName host) {
+        agents.removeAgent(resource, host);
+    }
+
     /// Removes the VM's domain XML from this host. A guest can still arrive there, but the agent does not see it.
     public void removeDefinition(String resource, NodeName host) {
         agents.removeDefinition(resource, host);

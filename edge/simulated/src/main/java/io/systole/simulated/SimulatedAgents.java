@@ -65,6 +65,7 @@ final class SimulatedAgents {
     private final Set<Copy> missingDefinitions = new HashSet<>();
 
     private final Set<Copy> missingDisks = new HashSet<>();
+    private final Set<Copy> missingAgents = new HashSet<>();
 
     /// The hypervisor's error message from the last migration, by resource.
     private final Map<String, String> errors = new HashMap<>();
@@ -144,6 +145,14 @@ final class SimulatedAgents {
 
     boolean lacksDefinition(String resource, NodeName host) {
         return missingDefinitions.contains(new Copy(resource, host));
+    }
+
+    void removeAgent(String resource, NodeName host) {
+        missingAgents.add(new Copy(resource, host));
+    }
+
+    boolean lacksAgent(String resource, NodeName host) {
+        return missingAgents.contains(new Copy(resource, host));
     }
 
     void removeDisk(String resource, NodeName host) {

@@ -224,7 +224,7 @@ public final class SimulatedCluster implements Cluster {
         controller.changed();
     }
 
-    void withdraw(NodeName host, String attribute) {
+    public void withdraw(NodeName host, String attribute) {
         cibManager.change(host, it -> it.removeAttribute(attribute));
         controller.changed();
     }

@@ -267,6 +267,8 @@ public final class SimulatedHost {
     }
 
     private AgentResult ended(Call running, Optional<Fault> fault) {
+        if (agents.lacksAgent(running.call().resource(), name))
+            return result(running, ExecutionStatus.NOT_INSTALLED, ExitCode.NOT_INSTALLED, "");
         if (fault.orElse(null) instanceof Fault.Fails(var done)) {
             agents.fail(running.call(), done, name, time.now());
             return result(running, ExecutionStatus.DONE, ExitCode.ERROR, "simulated failure");

@@ -110,6 +110,11 @@ class MixedVersionsIT {
         drain(guests, other, dc);
         dc.run("systole undrain %s --yes".formatted(other));
         drain(guests, dc, other);
+        // The `balance` of 0.10 moves no VM back to a host whose history shows that it was found
+        // there.
+        for (WritingGuest guest : guests)
+            other.run("crm_resource --refresh --resource %s --node %s".formatted(guest, dc));
+        cluster.untilIdle();
         // Unlike `undrain`, this brings no guest back.
         cluster.endStandby(dc);
         cluster.untilIdle();

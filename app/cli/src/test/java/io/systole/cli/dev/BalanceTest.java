@@ -147,6 +147,18 @@ class BalanceTest {
     }
 
     @Test
+    void aVmMayReturnToTheHostOnWhichItWasFoundRunning() {
+        for (String vm : List.of("a", "b", "c")) {
+            type("meta %s on-change=keep".formatted(vm));
+            type("cleanup " + vm);
+        }
+        for (String line : List.of("drain h3", "drain h1", "undrain h1 --stay")) type(line);
+        assertEquals("h2 h2 h2", places());
+        assertSays("balance", "h1 0 → 44 %");
+        assertEquals("h1 h2 h2", places());
+    }
+
+    @Test
     void aVmThatWouldReturnStays() {
         dev = started("", "<rsc_location id='home' rsc='a' node='h1' score='200'/>");
         type("balance");

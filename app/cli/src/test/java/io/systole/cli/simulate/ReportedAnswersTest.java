@@ -190,7 +190,7 @@ class ReportedAnswersTest {
                 "simulate promotion-moves-to-joining-host --why pgsql-ha",
                 "the agent of pgsqld has set the promotion score 1001 on db1",
                 "900 on db2",
-                "pcs constraint location pgsql-ha rule");
+                "<rsc_location id=\"pgsql-ha-promoted-on-db2\" rsc=\"pgsql-ha\" node=\"db2\" score=\"82\" role=\"Promoted\"/>");
     }
 
     @Test

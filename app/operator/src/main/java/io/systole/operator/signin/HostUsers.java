@@ -7,6 +7,7 @@ import io.systole.control.cluster.access.AccessRights;
 import io.systole.control.cluster.access.UserRole;
 import io.systole.http.Authenticator;
 import io.systole.pacemaker.tools.HostGroups;
+import java.io.File;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -67,6 +69,12 @@ public final class HostUsers implements Authenticator {
             log.accept("The groups of %s can't be found out: %s".formatted(user, unknown));
             return Optional.empty();
         }
+    }
+
+    /// Only root can see whose password has changed, but everybody can see when.
+    @Override
+    public Instant lastPasswordChange() {
+        return Instant.ofEpochMilli(new File("/etc/shadow").lastModified());
     }
 
     private Optional<UserRole> rights(String user) throws IOException {

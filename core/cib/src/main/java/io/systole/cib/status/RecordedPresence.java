@@ -9,7 +9,7 @@ public enum RecordedPresence {
     /// There is no result.
     UNKNOWN,
 
-    /// The VM was stopped, was not found, or has migrated away.
+    /// The VM was stopped, was not found, or has migrated away, or the node lacks its agent.
     GONE,
 
     /// An agent has found a domain, or has failed. That may be the paused copy of a migration.
@@ -32,7 +32,9 @@ public enum RecordedPresence {
             case Task.STOP, Task.MIGRATE_TO -> entry.succeeded() ? GONE : FOUND;
             case Task.START, Task.MIGRATE_FROM -> entry.succeeded() ? PLACED : FOUND;
             case Task.MONITOR -> {
-                if (entry.exitCode() == ExitCode.NOT_RUNNING) yield GONE;
+                if (entry.exitCode() == ExitCode.NOT_RUNNING
+                        || (entry.isProbe() && entry.exitCode() == ExitCode.NOT_INSTALLED))
+                    yield GONE;
                 yield entry.isProbe() || this != PLACED ? FOUND : PLACED;
             }
             default -> this;

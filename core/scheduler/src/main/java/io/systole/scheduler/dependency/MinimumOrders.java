@@ -121,9 +121,11 @@ final class MinimumOrders {
     }
 
     /// Restarts a running dependant if one of the running `firsts` restarts, as after a single dependency. The gate passes no
-    /// restart on. The boot of a `first` that is down is left to `RestartsAfterBoot`.
+    /// restart on. The boot of a `first` that is down is left to `RestartsAfterBoot`. The instances of a clone keep running, as under
+    /// Pacemaker: each stop could fail, and cost its host.
     private void restartWithFirsts(Ordering.AtLeast ordering, Event dependant) {
-        if (!situation.of(dependant.resource()).isActive()) return;
+        if (!situation.of(dependant.resource()).isActive()
+                || dependant.resource().top() instanceof Clone) return;
         for (Event first : ordering.firsts())
             for (Event part : first.parts())
                 if (situation.of(part.resource()).isActive()

@@ -110,6 +110,9 @@ public record FormerHostProbes(Situation situation) {
                 || histories.stream()
                         .flatMap(it -> it.entries().stream())
                         .filter(it -> it.end() > since)
+                        // Where the agent is missing, the delayed probe itself fails.
+                        .filter(it ->
+                                !(it.note() instanceof AnnotatedStepNumber.Note.RepeatedProbe))
                         .anyMatch(it ->
                                 it.is(Task.STOP)
                                         || it.isLastFailure()
@@ -118,9 +121,7 @@ public record FormerHostProbes(Situation situation) {
 
     /// A host without any guest has probably just booted.
     private boolean isFirstProbeBesideGuests(HistoryEntry entry, Node host) {
-        return entry.isProbe()
-                && !(entry.note() instanceof AnnotatedStepNumber.Note.RepeatedProbe)
-                && situation.runningOn(host).stream().anyMatch(Primitive::isVm);
+        return entry.isProbe() && situation.runningOn(host).stream().anyMatch(Primitive::isVm);
     }
 
     private Step probe(int id, Step start, Primitive vm, Node host) {

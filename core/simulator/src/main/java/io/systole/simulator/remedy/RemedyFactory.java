@@ -395,9 +395,8 @@ public final class RemedyFactory {
         var commands =
                 new Commands(
                         "",
-                        promotes
-                                ? "pcs constraint location {1} rule role=Promoted score={3} #uname eq {2}"
-                                : "pcs constraint location add {0} {1} {2} {3}",
+                        // No form with a role suits both pcs 0.11 and 0.12.
+                        promotes ? "" : "pcs constraint location {1} prefers {2}={3}",
                         promotes
                                 ? "crm configure location {0} {1} role=Promoted {3}: {2}"
                                 : "crm configure location {0} {1} {3}: {2}",

@@ -264,7 +264,17 @@ public final class FactReporter {
 
     /// Returns the domains of the cluster's VMs, also of those whose definitions this host lacks.
     public synchronized Set<String> domains() {
-        return defects.names().values().stream().map(GuestName::domain).collect(Collectors.toSet());
+        // The names of a removed VM stay until the next check of the files.
+        Set<String> vms =
+                CibValues.entries(cluster.get().document(), "resources")
+                        .flatMap(Element::selfAndDescendants)
+                        .filter(it -> it.is("primitive"))
+                        .map(Element::id)
+                        .collect(Collectors.toSet());
+        return defects.names().entrySet().stream()
+                .filter(it -> vms.contains(it.getKey().resource()))
+                .map(it -> it.getValue().domain())
+                .collect(Collectors.toSet());
     }
 
     private Set<String> knownVms() {

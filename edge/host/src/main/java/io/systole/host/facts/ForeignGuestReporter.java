@@ -59,7 +59,8 @@ public final class ForeignGuestReporter {
                                             helper.run(
                                                     new HelperRequest.Foreign(
                                                             token.of(document))))));
-            guests.removeIf(it -> clusterDomains.get().contains(it.name()));
+            Set<String> known = guests.isEmpty() ? Set.of() : clusterDomains.get();
+            guests.removeIf(it -> known.contains(it.name()));
             String value = ForeignGuest.format(guests);
             // A change aborts the transition, which under Pacemaker's rules can restart a migrating
             // VM.

@@ -265,6 +265,21 @@ class HelperServiceTest {
     }
 
     @Test
+    void aBridgeThatDelaysNewPortsOrHasItsOwnMtuIsNamed() throws Exception {
+        host.file("sys/class/net/br0/flags", "0x1003\n");
+        host.file("sys/class/net/br0/brif/eth0", "");
+        host.file("sys/class/net/br0/mtu", "1500\n");
+        host.file("sys/class/net/br0/bridge/stp_state", "0\n");
+        host.file("sys/class/net/br0/bridge/forward_delay", "1500\n");
+        assertEquals(List.of(), bridge("br0"));
+        host.file("sys/class/net/br0/bridge/stp_state", "1\n");
+        assertEquals(List.of("* found bridge-waits br0"), bridge("br0"));
+        host.file("sys/class/net/br0/bridge/forward_delay", "0\n");
+        host.file("sys/class/net/br0/mtu", "9000\n");
+        assertEquals(List.of("* found bridge-mtu br0 with an MTU of 9000"), bridge("br0"));
+    }
+
+    @Test
     void aBridgeOfOpenVswitchMayBeDown() throws Exception {
         host.file("sys/class/net/ovs0/flags", "0x1002\n");
         assertEquals(List.of(), bridge("ovs0"));

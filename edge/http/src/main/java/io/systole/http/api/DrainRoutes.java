@@ -65,13 +65,12 @@ record DrainRoutes(ClusterFeed feed, RequestSubmitter changes) {
         return new Event.Drain(host, status.state(), status.drain());
     }
 
-    /// Ends a drain. Unlike at its beginning, outages are accepted unless the caller passes `acceptOutages=false`.
     private ApiResponse undrain(ApiRequest call) throws InterruptedException {
         NodeName host = NameValidator.host(feed.latest().document(), call.pathParameter("host"));
         changes.submit(
                 call,
                 new UndrainHosts(List.of(host), call.isSet("stay")),
-                Outages.accepted(call.query("acceptOutages").filter("false"::equals).isEmpty()));
+                Outages.accepted(call.isSet("acceptOutages")));
         return new Accepted("/v1/drains/" + host);
     }
 }

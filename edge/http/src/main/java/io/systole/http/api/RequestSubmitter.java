@@ -12,6 +12,7 @@ import io.systole.control.request.execution.RequestSubmission.Checked;
 import io.systole.control.request.plan.RunPlan;
 import io.systole.control.text.preview.RefusalText;
 import io.systole.http.feed.ClusterFeed;
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.lang.System.Logger.Level;
@@ -47,23 +48,31 @@ final class RequestSubmitter {
     }
 
     /// Whether the caller accepts planned interruptions.
-    enum Outages {
-        ACCEPTED,
-        REFUSED;
+    ///
+    /// @param only the resources to which that is limited
+    record Outages(boolean areAccepted, Optional<List<String>> only) {
+        static final Outages ACCEPTED = accepted(true);
+        static final Outages REFUSED = accepted(false);
 
         static Outages accepted(boolean areAccepted) {
-            return areAccepted ? ACCEPTED : REFUSED;
+            return new Outages(areAccepted, /* only= */ Optional.empty());
+        }
+
+        static Outages of(List<String> resources) {
+            return new Outages(/* areAccepted= */ true, Optional.of(resources));
+        }
+
+        boolean accepts(String resource) {
+            return areAccepted
+                    && only.map(it ->
+                                    it.contains(resource)
+                                            || it.contains(InstanceName.base(resource)))
+                            .orElse(true);
         }
     }
 
     /// An API caller can't be prompted, so the HTTP request itself says whether outages are accepted.
-    ///
-    /// @param acceptedNames the only resources whose outage is accepted, if the request names them
-    private record Caller(
-            QueryExecutor executor,
-            Outages outages,
-            Optional<List<String>> acceptedNames,
-            boolean isForced)
+    private record Caller(QueryExecutor executor, Outages outages, boolean isForced)
             implements RequestSubmission.Requester {
         @Override
         public Checked plan(Supplier<Checked> planning) throws InterruptedException {
@@ -74,10 +83,9 @@ final class RequestSubmitter {
         /// that accepts outages also accepts overridden pins. The result is always false: nobody was prompted.
         @Override
         public boolean getConsent(ChangePlan plan, List<String> toInterrupt) {
-            boolean isAccepted = outages == Outages.ACCEPTED;
             List<String> withoutConsent =
-                    toInterrupt.stream().filter(it -> !acceptsOutageOf(it)).toList();
-            if (isAccepted && withoutConsent.isEmpty()) return false;
+                    toInterrupt.stream().filter(it -> !outages.accepts(it)).toList();
+            if (outages.areAccepted() && withoutConsent.isEmpty()) return false;
             // Name the outages without consent. If there are none, the caller has accepted no harm
             // at all, so an overridden pin is refused, too.
             Stream<String> harm =
@@ -89,11 +97,6 @@ final class RequestSubmitter {
             String sentences = harm.collect(Collectors.joining(" "));
             if (sentences.isEmpty()) return false;
             throw Refusal.wouldInterrupt(sentences);
-        }
-
-        private boolean acceptsOutageOf(String resource) {
-            return outages == Outages.ACCEPTED
-                    && acceptedNames.map(names -> names.contains(resource)).orElse(true);
         }
     }
 
@@ -117,8 +120,10 @@ final class RequestSubmitter {
         var caller =
                 new Caller(
                         executor,
-                        outages,
-                        call.header(ACCEPTED_OUTAGES).map(RequestSubmitter::names),
+                        call.header(ACCEPTED_OUTAGES)
+                                .filter(_ -> outages.areAccepted())
+                                .map(it -> Outages.of(names(it)))
+                                .orElse(outages),
                         call.isSet(Route.FORCE));
         RequestSubmission.submit(operated.apply(user), request, reason, caller)
                 .ifPresent(RequestSubmitter::refuse);

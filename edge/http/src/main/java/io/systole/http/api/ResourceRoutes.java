@@ -5,6 +5,7 @@ import io.systole.control.Cluster;
 import io.systole.control.cluster.edit.NameLookup;
 import io.systole.control.cluster.edit.PlacementPin;
 import io.systole.control.cluster.edit.ResourceRelease;
+import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.request.change.AvoidResource;
 import io.systole.control.request.change.BestHost;
 import io.systole.control.request.change.CancelMigration;
@@ -59,12 +60,12 @@ record ResourceRoutes(
                         .with(Route.FORCE),
                 action("start", "Start a resource that was stopped", StartResource::new)
                         .with(Route.FORCE),
-                actionWithQuery(
+                stopping(
                                 "stop",
                                 "Stop a resource until it is started",
                                 (id, call) -> new StopResource(id, call.isSet(HARD)))
                         .with(Route.FORCE, HARD),
-                actionWithQuery(
+                stopping(
                                 "restart",
                                 "Stop a resource, and start it",
                                 (id, call) -> new RestartResource(id, call.isSet(HARD)))
@@ -136,29 +137,44 @@ record ResourceRoutes(
 
     // ---- Start, stop and so on.
 
-    /// Creates the route `POST /v1/resources/{id}/WORD`. Outages are accepted unless `acceptOutages=false`, because the
-    /// caller of such an action knows that it interrupts something.
+    /// Creates the route `POST /v1/resources/{id}/WORD`.
     private Route action(String word, String summary, Function<String, Request> request) {
-        return actionWithQuery(word, summary, (id, _) -> request.apply(id));
+        return action(word, summary, (id, _) -> request.apply(id), (_, call) -> accepted(call));
     }
 
-    private Route actionWithQuery(
+    /// Creates the route of an action that stops its resource. Asking for it accepts that outage, but not those of its dependants.
+    private Route stopping(
             String word, String summary, BiFunction<String, ApiRequest, Request> request) {
+        return action(
+                word,
+                summary,
+                request,
+                (id, call) ->
+                        call.query(ACCEPT).isPresent()
+                                ? accepted(call)
+                                : Outages.of(
+                                        ResourceSettings.primitives(feed.latest().document(), id)));
+    }
+
+    private Route action(
+            String word,
+            String summary,
+            BiFunction<String, ApiRequest, Request> request,
+            BiFunction<String, ApiRequest, Outages> outages) {
         return Route.change(
                         Verb.POST,
                         RESOURCE + "{id}/" + word,
                         summary,
                         call -> {
                             String id = validatedResource(call);
-                            changes.submit(
-                                    call, request.apply(id, call), acceptedUnlessRefused(call));
+                            changes.submit(call, request.apply(id, call), outages.apply(id, call));
                             return new Accepted(RESOURCE + id);
                         })
                 .with(ACCEPT);
     }
 
-    private static Outages acceptedUnlessRefused(ApiRequest call) {
-        return Outages.accepted(call.query(ACCEPT).filter("false"::equals).isEmpty());
+    private static Outages accepted(ApiRequest call) {
+        return Outages.accepted(call.isSet(ACCEPT));
     }
 
     private String validatedResource(ApiRequest call) {
@@ -173,7 +189,7 @@ record ResourceRoutes(
         String id = isBeingRemoved ? call.pathParameter("id") : validatedResource(call);
         Optional<NodeName> host =
                 call.query("host").map(it -> NameValidator.host(cluster.document(), it));
-        if (call.query(ACCEPT).filter("true"::equals).isEmpty())
+        if (!call.isSet(ACCEPT))
             CleanUpRisk.of(feed.present(), id)
                     .ifPresent(risk -> {
                         throw Refusal.needsConsent("It could start a VM twice", risk);
@@ -199,13 +215,13 @@ record ResourceRoutes(
                     case PIN -> new PinResource(vm, host, wanted.until());
                     case AVOID -> new AvoidResource(vm, host, wanted.until());
                 },
-                acceptedUnlessRefused(call));
+                accepted(call));
         return new Accepted(RESOURCE + vm);
     }
 
     private ApiResponse unpin(ApiRequest call) throws InterruptedException {
         String vm = validatedVm(404, feed.latest().document(), call.pathParameter("vm"));
-        changes.submit(call, new UnpinResource(vm), acceptedUnlessRefused(call));
+        changes.submit(call, new UnpinResource(vm), accepted(call));
         return new Accepted(RESOURCE + vm);
     }
 }

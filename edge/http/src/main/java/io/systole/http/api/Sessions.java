@@ -2,12 +2,14 @@ package io.systole.http.api;
 
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Supplier;
 
-/// Maps session tokens to signed-in users. It keeps them in memory, so a restart ends all sessions.
+/// Maps session tokens to signed-in users. It keeps them in memory, so a restart ends all sessions. So does a change of any password.
 final class Sessions {
     private static final Duration IDLE_TIMEOUT = Duration.ofHours(2);
 
@@ -33,6 +35,20 @@ final class Sessions {
     /// Ordered by last use, the most recent at the end.
     private final SequencedMap<String, Session> sessions = new LinkedHashMap<>();
 
+    private final Supplier<Instant> lastPasswordChange;
+    private Instant knownChange;
+
+    Sessions(Supplier<Instant> lastPasswordChange) {
+        this.lastPasswordChange = lastPasswordChange;
+        knownChange = lastPasswordChange.get();
+    }
+
+    private void endAfterPasswordChange() {
+        Instant change = lastPasswordChange.get();
+        if (!change.equals(knownChange)) sessions.clear();
+        knownChange = change;
+    }
+
     /// Opens a session with a random token.
     ///
     /// @param longest the session's maximum lifetime, after which the password must be checked again
@@ -47,6 +63,7 @@ final class Sessions {
 
     /// Opens a session whose token the caller has chosen, such as an `Authorization` header that was just verified.
     synchronized void open(String token, User user, Duration longest) {
+        endAfterPasswordChange();
         long now = System.nanoTime();
         sessions.putLast(token, new Session(user, now + longest.toNanos(), now));
         if (sessions.size() > MAX_SESSIONS) sessions.pollFirstEntry();
@@ -54,6 +71,7 @@ final class Sessions {
 
     /// Returns the user of a session that has not expired, and restarts its idle timeout.
     synchronized Optional<User> find(String token) {
+        endAfterPasswordChange();
         Session session = sessions.remove(token);
         if (session == null || session.isOver()) return Optional.empty();
         sessions.putLast(token, session.usedNow());

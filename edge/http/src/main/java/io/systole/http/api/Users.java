@@ -2,12 +2,14 @@ package io.systole.http.api;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 
 /// Signs users in by password, and recognizes them by their session cookie or basic authentication. It limits wrong passwords for
 /// each address.
@@ -36,14 +38,15 @@ public final class Users {
     }
 
     private final Passwords passwords;
-    private final Sessions sessions = new Sessions();
+    private final Sessions sessions;
     private final RateLimit failures = new RateLimit(FAILURES_A_MINUTE);
     private final Semaphore waiting = new Semaphore(MOST_WAITING);
 
     /// The headers that are being checked. The parallel requests of a script share one check.
     private final Map<String, CompletableFuture<Optional<User>>> checks = new ConcurrentHashMap<>();
 
-    public Users(Passwords passwords) {
+    public Users(Passwords passwords, Supplier<Instant> lastPasswordChange) {
+        sessions = new Sessions(lastPasswordChange);
         this.passwords = passwords;
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Optional;
@@ -20,11 +21,14 @@ class UsersTest {
     private final AtomicInteger signedIn = new AtomicInteger();
     private final AtomicInteger refused = new AtomicInteger();
     private final Users users =
-            new Users((name, password) -> {
-                checked.incrementAndGet();
-                answer.join();
-                return Optional.of(new User(name, true)).filter(_ -> password.startsWith("right"));
-            });
+            new Users(
+                    (name, password) -> {
+                        checked.incrementAndGet();
+                        answer.join();
+                        return Optional.of(new User(name, true))
+                                .filter(_ -> password.startsWith("right"));
+                    },
+                    () -> Instant.EPOCH);
 
     private Optional<User> signIn(String password, String address) {
         String encoded = Base64.getEncoder().encodeToString(("anna:" + password).getBytes(UTF_8));

@@ -15,6 +15,7 @@ import java.io.OutputStreamWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -74,6 +75,13 @@ public final class InputArchive {
         if (slot.number().isEmpty()) return;
         Path unfinished = directory.resolve("." + slot.path().getFileName() + ".new");
         try {
+            Files.deleteIfExists(unfinished);
+            // A CIB has passwords, and the group of the directory includes users who may not see
+            // them.
+            Files.createFile(
+                    unfinished,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rw-------")));
             try (var file = Files.newOutputStream(unfinished);
                     var out =
                             new BufferedWriter(

@@ -53,9 +53,7 @@ class RecordedPlansIT {
                                         Scheduler.schedule(cib, now, Policy.PACEMAKER).graph())
                                 .forEach(it -> added.add(file.getFileName() + ": " + it));
                     });
-        // There the last instance of B moves. C has a mandatory ordering after it, and under
-        // `continuity` dependencies hold.
-        assertEquals(Set.of("clone-require-all-no-interleave-3.xml: stop C"), added);
+        assertEquals(Set.of(), added);
     }
 
     @ParameterizedTest

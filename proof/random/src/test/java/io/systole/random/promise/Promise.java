@@ -13,6 +13,7 @@ public enum Promise {
     COMPLETE("every plan can be completed"),
     FENCED_FOR_CAUSE("only a host that has failed is fenced"),
     STORAGE_KEPT("no storage is taken from beneath a VM, and no VM migrates away from it"),
+    FOREIGN_GUEST_KEPT("no storage is taken from beneath a guest outside the cluster"),
     STORAGE_AWAITED("nothing is stopped while storage answers on no host"),
     FITS_DECLARED("nothing starts or arrives on a host whose capacity is really used up"),
     FITS_MEASURED("no migration overfills a host's memory if it could wait, or go elsewhere"),

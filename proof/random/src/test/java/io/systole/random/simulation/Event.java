@@ -50,6 +50,11 @@ record Event(Kind kind, List<String> arguments) {
         REMOVE_XML,
         /// `VM HOST`
         RESTORE_XML,
+        /// `RESOURCE HOST`: that host lacks its agent. The cluster learns it by a probe.
+        REMOVE_AGENT,
+        /// `HOST STORAGE [unreported]`: a guest outside the cluster begins to use that file system there. The last word plants a defect.
+        START_FOREIGN_GUEST,
+        END_FOREIGN_GUESTS,
         /// `MILLISECONDS`: from now on the hosts report their facts, so long after each change.
         REPORT_FACTS,
         /// `HOST`: its `systoled` hangs, and its facts stay as they are.

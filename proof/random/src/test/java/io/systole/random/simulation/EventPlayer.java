@@ -46,6 +46,8 @@ record EventPlayer(
                     OVERLOOK_LOSSES,
                     MEASURE,
                     OLD_PROCESSOR,
+                    START_FOREIGN_GUEST,
+                    END_FOREIGN_GUESTS,
                     FOLLOW_UP,
                     EXPECT_CONTROL,
                     EXPECT_SERVICE,
@@ -150,6 +152,10 @@ record EventPlayer(
             case RESTORE_XML -> {
                 health.undefined.remove(new Health.Place(event.text(0), event.host(1)));
                 cluster.resourceFaults().restoreDefinition(event.text(0), event.host(1));
+            }
+            case REMOVE_AGENT -> {
+                health.withoutAgent.add(new Health.Place(event.text(0), event.host(1)));
+                cluster.resourceFaults().removeAgent(event.text(0), event.host(1));
             }
             case REPORT_FACTS -> {
                 var delay = event.duration(0);

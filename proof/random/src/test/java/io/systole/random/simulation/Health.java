@@ -114,6 +114,8 @@ final class Health {
     /// Where a definition is missing now.
     final Set<Place> undefined = new HashSet<>();
 
+    final Set<Place> withoutAgent = new HashSet<>();
+
     /// Whether the scheduler knows what the hypervisors know of the VM. Then a paused copy excuses nothing.
     boolean isReported(String vm) {
         return hasPromptFacts && !hasStaleFacts && !hidden.contains(vm);
@@ -156,7 +158,8 @@ final class Health {
                 && !drained.contains(name)
                 && !leaving.contains(name)
                 && !unclean.contains(name)
-                && !banned.contains(new Place(resource, name));
+                && !banned.contains(new Place(resource, name))
+                && !withoutAgent.contains(new Place(resource, name));
     }
 
     /// Whether the host is open, has the resource's definition, and has not seen it fail.

@@ -68,6 +68,7 @@ final class JudgedCluster {
     private final StorageJudge storage;
     private final PowerJudge power;
     private final FencingJudge fencings;
+    private final ForeignGuestJudge foreignGuests;
     private final Hardware hardware;
     private final DeclaredRoom room;
     private final HardwareJudge sizes;
@@ -109,6 +110,7 @@ final class JudgedCluster {
         storage = new StorageJudge(cluster, health, this::broken);
         power = new PowerJudge(cluster, layout, room, health, this::broken);
         fencings = new FencingJudge(cluster, health, this::broken);
+        foreignGuests = new ForeignGuestJudge(cluster, health, this::broken);
         checks = new CheckJudge(cluster, this::broken);
         player = new EventPlayer(cluster, layout, health, events, checks);
         recorder = new ScriptRecorder(cluster.now());
@@ -241,6 +243,7 @@ final class JudgedCluster {
         if (members() > members) delays.reset();
         if (health.isSupervised) calls.forEach(this::noticeAbort);
         hardware.report();
+        foreignGuests.update();
         player.noteFrozen();
         storage.update();
         power.update();
@@ -343,6 +346,12 @@ final class JudgedCluster {
             case OVERLOOK_LOSSES -> timeline.overlookLosses();
             case MEASURE -> hardware.measure(event.arguments());
             case OLD_PROCESSOR -> hardware.makeOld(event.host(0));
+            case START_FOREIGN_GUEST ->
+                    foreignGuests.start(
+                            event.host(0),
+                            event.text(1),
+                            /* isReported= */ event.arguments().size() < 3);
+            case END_FOREIGN_GUESTS -> foreignGuests.endAll();
             case FOLLOW_UP -> followUp();
             case EXPECT_CONTROL -> status.expectControl(event.text(0));
             case EXPECT_SERVICE -> status.expectService();
@@ -425,6 +434,7 @@ final class JudgedCluster {
         noticeElection();
         operations.checkEffects(cluster.now());
         operations.check(call, host, lastCheck, power.isPlanOfShutdown());
+        foreignGuests.called(call, host, layout, power.isPlanOfShutdown());
         events.called(call, host);
         timeline.called(call, host);
         dependencies.update();

@@ -42,6 +42,10 @@ final class OperationJudge {
     /// @param plan the verdict on the plan that the call belongs to
     /// @param isShutdown whether that plan carries out `systole shutdown`
     void check(AgentCall call, NodeName host, Optional<Invariants> plan, boolean isShutdown) {
+        if (call.is(Task.STOP)
+                && health.withoutAgent.contains(new Health.Place(call.resource(), host)))
+            broken.accept(
+                    "%s is stopped on %s, which lacks its agent".formatted(call.resource(), host));
         if (call.is(Task.STOP)) plan.ifPresent(it -> checkStop(call.resource(), host, it));
         if (call.is(Task.MIGRATE_TO)) interrupted.remove(call.resource());
         for (var disk : layout.disks())

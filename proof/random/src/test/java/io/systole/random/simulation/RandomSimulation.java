@@ -83,6 +83,9 @@ final class RandomSimulation {
     /// Present if storage may hang or be behind, and the power may fail.
     private final Optional<Random> site;
 
+    /// Present if guests outside the cluster come and go.
+    private final Optional<Random> strangers;
+
     private final Map<String, NodeName> missingDefinitions = new TreeMap<>();
     private final JudgedCluster judged;
     private final SimulatedCluster cluster;
@@ -144,6 +147,33 @@ final class RandomSimulation {
             if (choices.nextInt(3) == 0)
                 judged.apply(Kind.BREAK_SERVICE, layout.machines().getFirst());
         });
+        strangers =
+                Optional.of(new Random(seeds.nextLong()))
+                        .filter(_ ->
+                                isInstallation && seed % 41 < 20 && !layout.mounts().isEmpty());
+        if (seed % 37 < 6) removeAgents(new Random(seeds.nextLong()));
+    }
+
+    /// One host lacks the agent of all VMs, as one without libvirt does, or that of one resource.
+    private void removeAgents(Random choices) {
+        NodeName host = cluster.hosts().get(choices.nextInt(cluster.hosts().size())).name();
+        for (String resource :
+                choices.nextBoolean()
+                        ? layout.machines()
+                        : List.of(layout.singles().get(choices.nextInt(layout.singles().size()))))
+            judged.apply(Kind.REMOVE_AGENT, resource, host);
+    }
+
+    /// A host is drained beneath a guest that the cluster does not know.
+    private void drainBesideForeignGuest(Random choices) {
+        String mount = layout.mounts().get(choices.nextInt(layout.mounts().size()));
+        List<NodeName> hosts = cluster.running().hosts(mount);
+        if (hosts.isEmpty() || choices.nextInt(3) > 0) return;
+        NodeName host = hosts.get(choices.nextInt(hosts.size()));
+        judged.apply(Kind.START_FOREIGN_GUEST, host, mount);
+        judged.apply(Kind.DRAIN, host);
+        passWithEvent(Duration.ofMinutes(1 + choices.nextInt(30)), choices);
+        judged.apply(Kind.END_FOREIGN_GUESTS);
     }
 
     /// The hosts differ, and together have between once and three times the memory of the VMs, or at most a third more.
@@ -177,6 +207,7 @@ final class RandomSimulation {
                     if (verdicts.nextInt(VERDICTS) == 0) judged.apply(Kind.COMPARE_VERDICTS);
                     if (advice.filter(it -> it.nextInt(30) == 0).isPresent())
                         judged.apply(Kind.FOLLOW_ADVICE);
+                    strangers.ifPresent(this::drainBesideForeignGuest);
                     defects.ifPresent(this::changeDefinition);
                     services.ifPresent(it ->
                             judged.apply(

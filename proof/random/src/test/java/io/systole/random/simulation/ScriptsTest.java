@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -45,6 +46,20 @@ class ScriptsTest {
                     .map(file -> dynamicTest(file.getFileName().toString(), () -> fail(file)))
                     .toList();
         }
+    }
+
+    @Test
+    void theJudgeOfForeignGuestsCatchesAMissingReport() throws IOException {
+        String script =
+                Files.readString(SCRIPTS.resolve("drain-keeps-the-storage-of-a-foreign-guest.txt"));
+        var planted =
+                Script.parse(
+                        script.replace(
+                                "start-foreign-guest n1 nfs\n",
+                                "start-foreign-guest n1 nfs unreported\n"));
+        assertEquals(
+                "stop of nfs beneath a foreign guest on N",
+                assertThrows(Finding.class, planted::play).kind());
     }
 
     @ParameterizedTest

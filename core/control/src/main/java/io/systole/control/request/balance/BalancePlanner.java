@@ -192,7 +192,7 @@ final class BalancePlanner {
                         .allMatch(it -> simulation.migrates(it.resource(), it.to().host())))
             return Optional.empty();
         ClusterView next = simulation.afterwards();
-        return next.isSettled() && isAsProtected(next, simulation.impact().live())
+        return staysAsItIs(next) && isAsProtected(next, simulation.impact().live())
                 ? Optional.of(moves)
                 : Optional.empty();
     }
@@ -316,7 +316,7 @@ final class BalancePlanner {
             return reject(move, BalanceObstacle.COMPANIONS);
         ClusterView next = simulation.afterwards();
         // If the scheduler has work again once the location rule is gone, the move would not last.
-        if (!next.isSettled())
+        if (!staysAsItIs(next))
             return reject(
                     move,
                     prefersAHost(vm) ? BalanceObstacle.PREFERS_HOST : BalanceObstacle.RETURNS);
@@ -327,6 +327,11 @@ final class BalancePlanner {
                         move,
                         loadChanges,
                         live.stream().map(ResourceImpact.Live::resource).toList()));
+    }
+
+    /// A clean-up of the histories may follow a migration, and moves nothing.
+    private static boolean staysAsItIs(ClusterView next) {
+        return next.isSettled() || !next.snapshot().schedule().graph().hasWork();
     }
 
     private boolean mayMigrate(ResourceImpact.Live live) {

@@ -134,6 +134,16 @@ class DefinitionTest {
     }
 
     @Test
+    void aVarstoreReplacesTheNvram() {
+        assertEquals(
+                List.of("NVRAM /var/lib/libvirt/qemu/varstore/db.json"),
+                uses(with("<os firmware='efi'><varstore template='/t.json'/></os>", "")));
+        assertEquals(
+                List.of("NVRAM /v.json"),
+                uses(with("<os firmware='efi'><varstore path='/v.json'/></os>", "")));
+    }
+
+    @Test
     void stateFilesAreFoundWhereLibvirtPutsThem() {
         assertEquals(
                 List.of(
