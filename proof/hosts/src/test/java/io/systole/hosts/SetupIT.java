@@ -40,6 +40,7 @@ class SetupIT {
                     ConfigurationPart.guest("domU2"),
                     ConfigurationPart.order("domU1", "domU2"));
             Packages.install(other, systole);
+            expect(other, "status", 0, "At risk: ", "systole setup");
             expect(other, "setup", 69, "Install Systole's package on " + dc);
 
             Packages.install(dc, systole);

@@ -70,6 +70,10 @@ class DuringMigrationTest extends SimulatedCommands {
                 started(it ->
                         CibValues.withOption(
                                 withPreferences(it, "xen1"), "scheduling-policy", policy));
+        if (policy.equals("pacemaker")) {
+            assertEquals(0, type("accept policy-pacemaker --reason test"), err::toString);
+            cluster.runTo(cluster.now().plus(Duration.ofMinutes(1)));
+        }
         cluster.change(cluster.document(), withPreferences(cluster.document(), "xen2"));
     }
 

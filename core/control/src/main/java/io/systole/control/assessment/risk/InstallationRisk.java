@@ -53,8 +53,10 @@ sealed interface InstallationRisk extends Risk {
     /// Systole's programs run on a host, but Pacemaker's rules still decide.
     record NotSetUp() implements InstallationRisk {
         static Stream<Risk> find(AssessedCluster cluster) {
+            // The votes show that this program runs on a host, though no daemon may have started.
             boolean isInstalled =
-                    !versions(cluster, HostSignals.DAEMON).isEmpty()
+                    cluster.snapshot().reports().votes().isPresent()
+                            || !versions(cluster, HostSignals.DAEMON).isEmpty()
                             || !versions(cluster, HostSignals.SCHEDULER).isEmpty();
             return Risk.when(
                     isInstalled && cluster.snapshot().policy() == Policy.PACEMAKER, new NotSetUp());
