@@ -40,7 +40,8 @@ class SetupIT {
                     ConfigurationPart.guest("domU2"),
                     ConfigurationPart.order("domU1", "domU2"));
             Packages.install(other, systole);
-            expect(other, "status", 0, "At risk: ", "systole setup");
+            expect(other, "accept fence-race --reason test", 0);
+            expect(other, "status", 0, "At risk: the policy is pacemaker", "systole setup");
             expect(other, "setup", 69, "Install Systole's package on " + dc);
 
             Packages.install(dc, systole);
@@ -60,7 +61,6 @@ class SetupIT {
                             "crm_attribute --type rsc_defaults --name resource-stickiness --query --quiet"));
             assertEquals(List.of(1, 1), List.of(cluster.boots("domU1"), cluster.boots("domU2")));
 
-            expect(dc, "accept fence-race --reason test", 0);
             expect(dc, "scheduler policy pacemaker", 0);
             expect(dc, "status", 0, "At risk: the policy is pacemaker", "systole setup");
             cluster.nextTime("migrate_to", "domU2", "exit 1");
