@@ -5,6 +5,7 @@ import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.ImageClearance;
 import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.model.GuestCapability;
 import io.systole.model.GuestKind;
 import io.systole.model.Task;
@@ -48,8 +49,17 @@ final class AwaitedImages {
             ActionPlan plan, Situation situation, Set<PlannedAction> deferred) {
         List<PlannedAction> starts =
                 plan.chosen(it ->
-                        it.performs(Task.START) && !deferred.contains(it) && mayBeExamined(it));
+                        it.performs(Task.START)
+                                && !deferred.contains(it)
+                                && (mayBeExamined(it) || it.isOf(AwaitedImages::hasNotedDisks)));
         return starts.isEmpty() ? Set.of() : new AwaitedImages(plan, situation).waitingFor(starts);
+    }
+
+    /// The start of such a VM is only planned just after a `CleanStop`.
+    private static boolean hasNotedDisks(Primitive vm) {
+        return vm.isUnique()
+                && vm.agent().isLibvirtOrXen()
+                && !OutdatedDisk.parse(vm.meta(OutdatedDisk.ATTRIBUTE).orElse("")).isEmpty();
     }
 
     /// Systole manages a definition only where `systoled` runs, so there a report may be yet to come.
@@ -106,6 +116,7 @@ final class AwaitedImages {
         Node host = start.node().orElseThrow();
         var activity = situation.of(vm);
         if (activity.startPending()) return false;
+        if (hasNotedDisks(vm)) return true;
         if (host.attribute(ImageClearance.ATTRIBUTE).isEmpty())
             return !activity.isActive()
                     && clearance.isNeeded(vm.id())

@@ -1,8 +1,10 @@
 package io.systole.scheduler.status;
 
+import io.systole.cib.status.CleanStop;
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.DiskJob;
 import io.systole.cib.status.HostFact;
+import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.OutdatedDisk;
 import io.systole.model.Behavior;
 import io.systole.model.ForeignText;
@@ -175,7 +177,21 @@ final class HostFacts {
                                 new HostFact.Unfit(
                                         vm.id(), HostFact.Defect.DEFINITION_OUTDATED, ""));
         }
-        return new StartBans(disks.map(OutdatedDisk::parse).orElse(List.of()), hosts, others);
+        List<OutdatedDisk> outdated = disks.map(OutdatedDisk::parse).orElse(List.of());
+        return new StartBans(mayBeWithdrawn(vm, outdated) ? List.of() : outdated, hosts, others);
+    }
+
+    /// Whether the disks are only the destinations of jobs that a [CleanStop] has just ended. The start is then planned, and waits.
+    private boolean mayBeWithdrawn(Primitive vm, List<OutdatedDisk> disks) {
+        if (disks.isEmpty()
+                || disks.stream().anyMatch(OutdatedDisk::isCertain)
+                || !builder.of(vm).active.isEmpty()) return false;
+        var inventory = builder.inventoryBuilder;
+        Optional<CleanStop> stop =
+                CleanStop.of(
+                        new OperationHistories(inventory.cib().status()), vm.id(), inventory.now());
+        stop.ifPresent(it -> inventory.changes().at(it.end().plus(CleanStop.GRACE).plusSeconds(1)));
+        return stop.isPresent();
     }
 
     /// Bans the hosts on which a start would find old disks, or would make a second guest.

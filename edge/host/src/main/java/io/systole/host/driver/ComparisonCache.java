@@ -6,7 +6,6 @@ import io.systole.control.guest.definition.DomainComparison;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /// Compares libvirt definitions, and keeps the latest result for each domain, because the comparison is asked for each second.
 /// Thread-safe.
@@ -31,11 +30,7 @@ public final class ComparisonCache {
                                         defined,
                                         other,
                                         DomainComparison.images(defined),
-                                        Stream.concat(
-                                                        DomainComparison.between(defined, other)
-                                                                .stream(),
-                                                        DomainComparison.mirrors(other).stream())
-                                                .toList()));
+                                        DomainComparison.withMirrors(defined, other)));
     }
 
     public void clear() {

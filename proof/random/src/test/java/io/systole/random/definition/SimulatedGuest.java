@@ -42,6 +42,7 @@ public final class SimulatedGuest implements NewerImages.Storage {
     private final Map<String, String> backingFiles = new HashMap<>();
     private final List<Boot> boots = new ArrayList<>();
     private String image;
+    private Optional<String> destination = Optional.empty();
     private int cpus = 1;
 
     /// The number of the latest write.
@@ -97,9 +98,15 @@ public final class SimulatedGuest implements NewerImages.Storage {
         writeTo(backingFiles.getOrDefault(image, image));
     }
 
+    /// Begins a full copy of the chain. The job lasts until the guest switches its image, or ends.
+    public void beginCopy() {
+        destination = Optional.of(unusedImage());
+        live = null;
+    }
+
     /// Switches to a full copy of the chain.
     public void pivot() {
-        writeTo(unusedImage());
+        writeTo(destination.orElseGet(this::unusedImage));
     }
 
     /// Changes the guest's TPM state.
@@ -133,6 +140,7 @@ public final class SimulatedGuest implements NewerImages.Storage {
 
     private void writeTo(String next) {
         image = next;
+        destination = Optional.empty();
         lastWriteByImage.put(next, ++writes);
         live = null;
     }
@@ -202,7 +210,16 @@ public final class SimulatedGuest implements NewerImages.Storage {
 
     /// Returns the XML of the running domain, which lists the backing chain.
     Definition live() {
-        if (live == null) live = parse(xml(chain(image)));
+        if (live == null)
+            live =
+                    parse(
+                            xml(
+                                    chain(image)
+                                            + destination
+                                                    .map(
+                                                            "<mirror type='file'><source file='%s'/></mirror>"
+                                                                    ::formatted)
+                                                    .orElse("")));
         return live;
     }
 

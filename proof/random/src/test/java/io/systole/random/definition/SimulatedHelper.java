@@ -124,7 +124,7 @@ final class SimulatedHelper implements DefinitionHelper, DomainHosts, CopyExchan
                 copy.digest(),
                 /* isByHand= */ copy.version().isEmpty(),
                 DomainComparison.images(defined),
-                DomainComparison.between(defined, guest));
+                DomainComparison.withMirrors(defined, guest));
     }
 
     /// Saves the state if the guest still runs here. The 0 is there only because a step must have a result.

@@ -97,6 +97,13 @@ final class DefinitionCluster {
                             SimulatedGuest::snapshot);
             case COMMIT ->
                     inGuest(event, DefinitionJudge.Count.CHANGES_OF_IMAGES, SimulatedGuest::commit);
+            case BEGIN_COPY -> definitions.guest(event.text(0)).beginCopy();
+            case STOP_VM -> change(it -> TargetRole.stopped(it, event.text(0)));
+            case START_VM -> change(it -> TargetRole.started(it, event.text(0)));
+            case EXPECT_RUNNING -> {
+                if (cluster.running().host(event.text(0)).isEmpty())
+                    broken(event.text(0) + " does not run");
+            }
             case PIVOT ->
                     inGuest(event, DefinitionJudge.Count.CHANGES_OF_IMAGES, SimulatedGuest::pivot);
             case CHANGE_STATE ->

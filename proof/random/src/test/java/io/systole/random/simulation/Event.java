@@ -129,8 +129,16 @@ record Event(Kind kind, List<String> arguments) {
         SNAPSHOT,
         /// `VM`
         COMMIT,
+        /// `VM`: its pivot comes later, if ever.
+        BEGIN_COPY,
         /// `VM`
         PIVOT,
+        /// `VM`
+        STOP_VM,
+        /// `VM`
+        START_VM,
+        /// `VM`: it runs now, without an operator's help.
+        EXPECT_RUNNING,
         /// `VM`: it writes to its TPM.
         CHANGE_STATE,
         /// `VM HOST`: `systole edit` is run there.

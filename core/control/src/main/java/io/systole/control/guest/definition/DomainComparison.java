@@ -49,21 +49,17 @@ public final class DomainComparison {
                 .pairs.stream().map(Pair::change).toList();
     }
 
-    /// Returns the destinations of a running guest's block copies and active commits.
-    public static List<DeviceChange> mirrors(Definition guest) {
-        if (!guest.text().contains("<mirror")) return List.of();
-        return DomainDisk.in(guest)
-                .flatMap(disk ->
-                        disk
-                                .mirror()
-                                .map(it ->
-                                        new DeviceChange(
-                                                Kind.MIRROR,
-                                                DeviceChange.keyOfDisk(disk.target()),
-                                                disk.image(),
-                                                it))
-                                .stream())
-                .toList();
+    /// Like [#between], with the destinations of the running guest's block copies and active commits.
+    public static List<DeviceChange> withMirrors(Definition defined, Definition guest) {
+        var changes = new ArrayList<>(between(defined, guest));
+        if (guest.text().contains("<mirror"))
+            for (DomainDisk disk : DomainDisk.in(guest).toList()) {
+                String key = DeviceChange.keyOfDisk(disk.target());
+                disk.mirror()
+                        .ifPresent(it ->
+                                changes.add(new DeviceChange(Kind.MIRROR, key, disk.image(), it)));
+            }
+        return List.copyOf(changes);
     }
 
     /// Returns the disk images of a libvirt definition, in every form in which a [DeviceChange] may name them.

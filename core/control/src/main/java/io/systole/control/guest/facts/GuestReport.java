@@ -1,5 +1,6 @@
 package io.systole.control.guest.facts;
 
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.control.guest.definition.DeviceChange;
 import java.util.List;
 
@@ -14,4 +15,12 @@ public record GuestReport(
         String digest,
         boolean isByHand,
         List<String> images,
-        List<DeviceChange> changes) {}
+        List<DeviceChange> changes) {
+    /// Returns the images to which the guest's block jobs may switch it.
+    public List<OutdatedDisk> destinations() {
+        return changes.stream()
+                .filter(it -> it.kind() == DeviceChange.Kind.MIRROR)
+                .map(DeviceChange::asOutdatedDisk)
+                .toList();
+    }
+}

@@ -82,14 +82,9 @@ public final class GuestTracker {
                                     || !report.images().contains(disk.defined()))
                     .map(disk -> withPresentImage(disk, report))
                     .forEach(outdated::add);
-        List<OutdatedDisk> mirrors =
-                report.changes().stream()
-                        .filter(it -> it.kind() == DeviceChange.Kind.MIRROR)
-                        .map(DeviceChange::asOutdatedDisk)
-                        .toList();
         return new Verdict(
                 notes.withOutdatedDisks(outdated)
-                        .withFurtherOutdatedDisks(mirrors)
+                        .withFurtherOutdatedDisks(report.destinations())
                         .withPendingEdits(pending.stream()),
                 !byHand.isEmpty(),
                 findings);

@@ -56,6 +56,7 @@ public final class GuestFollower {
     private final TaskStatus status;
     private final Consumer<String> log;
     private final GuestTracker tracker = new GuestTracker();
+    private final WatchedBlockJobs jobs = new WatchedBlockJobs();
 
     /// The CIB of the last poll, if that poll succeeded and found no outdated disk.
     private @Nullable Element settledCib;
@@ -147,9 +148,11 @@ public final class GuestFollower {
                             ? PossibleGuests.on(host, document, clock.instant())
                             : List.of();
         hasAnswered = false;
+        Instant askedAt = clock.instant();
         Inspection answer = candidates.isEmpty() ? Inspection.NONE : helper.inspect(candidates);
         hasAnswered = true;
         inspectedAt = clock.instant();
+        jobs.record(answer.reports(), askedAt);
         if (isCibUnchanged && answer.equals(lastAnswer)) return;
         List<GuestReport> reports = answer.reports();
         guests = reports.stream().map(GuestReport::vm).toList();
@@ -157,7 +160,8 @@ public final class GuestFollower {
         var verdicts = new LinkedHashMap<String, GuestTracker.Verdict>();
         var errors = new ArrayList<String>();
         try {
-            writer.change(it -> withVerdicts(it, reports, verdicts));
+            writer.change(
+                    it -> jobs.withoutEnded(withVerdicts(it, reports, verdicts), clock.instant()));
             tracker.remember(reports);
         } catch (IOException refused) {
             // Without the note it is even more urgent to update the files.
