@@ -31,7 +31,7 @@ final class ForeignGuestJudge {
 
     private boolean reports;
 
-    /// Then `no-quorum-policy` may have asked for the stop.
+    /// Whether the quorum was lost under a `no-quorum-policy` that asks for stops.
     private boolean hasLostQuorum;
 
     ForeignGuestJudge(SimulatedCluster cluster, Health health, Consumer<String> broken) {
@@ -74,7 +74,11 @@ final class ForeignGuestJudge {
     }
 
     private void noteQuorum() {
-        hasLostQuorum |= cluster.document().attribute("have-quorum", "").equals("0");
+        hasLostQuorum |=
+                cluster.document().attribute("have-quorum", "").equals("0")
+                        && !CibValues.option(cluster.document(), "no-quorum-policy")
+                                .orElse("stop")
+                                .matches("ignore|freeze");
     }
 
     private boolean isReported(NodeName host) {
