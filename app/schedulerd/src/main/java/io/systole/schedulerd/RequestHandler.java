@@ -96,6 +96,7 @@ final class RequestHandler {
     private final AbsentControllers absences = new AbsentControllers();
     private final ErasedAttributes erasures = new ErasedAttributes();
     private final ClearanceWait clearances = new ClearanceWait();
+    private final FactAges factAges = new FactAges();
     private final NodeAttributes attributes;
 
     /// Present while the CIB has a [NodeWriteLog].
@@ -130,7 +131,7 @@ final class RequestHandler {
     DaemonDecision decide(SchedulerRequest received) {
         transition++;
         Instant now = clock.instant();
-        Element document = NodeWriteLog.applied(received.document());
+        Element document = factAges.redated(NodeWriteLog.applied(received.document()), now);
         SchedulerRequest request = received.with(document);
         // The remaining writes would abort a transition, and under Pacemaker's rules that can
         // restart a migrating VM.
