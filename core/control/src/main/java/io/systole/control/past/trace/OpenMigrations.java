@@ -1,10 +1,13 @@
 package io.systole.control.past.trace;
 
 import io.systole.model.NodeName;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /// The live migrations of one resource that have begun and are not known to have arrived, with the latest answer of their
 /// source. There may be several, because a new DC does not know of a running one.
@@ -20,7 +23,11 @@ final class OpenMigrations {
 
     private Source source = Source.UNANSWERED;
 
+    /// The targets of those whose records were erased while their source was up, so that they may have ended unseen.
+    private final Set<NodeName> unrecorded = new HashSet<>();
+
     void add(PastOperation departure) {
+        unrecorded.remove(departure.target());
         departures.put(departure.target(), departure);
         source = Source.UNANSWERED;
     }
@@ -56,6 +63,17 @@ final class OpenMigrations {
                 .filter(it -> it.host().equals(host) && it.isPending())
                 .map(PastOperation::target)
                 .toList();
+    }
+
+    void noteErasures(Predicate<PastOperation> isErased) {
+        for (PastOperation it : departures.values())
+            if (it.isPending() && isErased.test(it)) unrecorded.add(it.target());
+    }
+
+    /// Whether the records show that the migration to this host has not ended.
+    boolean isSeenCopyingTo(NodeName target) {
+        return to(target).filter(PastOperation::isPending).isPresent()
+                && !unrecorded.contains(target);
     }
 
     /// Returns those after which the resource is gone from the source.

@@ -1,6 +1,9 @@
 package io.systole.control.past.trace;
 
+import io.systole.cib.document.Element;
 import io.systole.cib.status.HostFact.DomainState;
+import io.systole.cib.status.OperationHistories;
+import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.past.trace.Downtime.Cause;
 import io.systole.control.past.trace.OpenMigrations.Source;
 import io.systole.model.ExitCode;
@@ -132,6 +135,17 @@ public final class ResourceTrace {
         // What a probe has found during the copy was not the guest yet.
         for (NodeName target : migrations.stillCopyingFrom(host))
             presences.replace(target, Presence.FOUND, Presence.POSSIBLE);
+    }
+
+    /// Notes the running migrations that this CIB no longer shows, as after the restart of a controller.
+    void noteErasures(Element document) {
+        migrations.noteErasures(departure ->
+                !lostHosts.containsKey(departure.host())
+                        && CibValues.isOnline(document, departure.host())
+                        && OperationHistories.of(document)
+                                .entries(departure.host().value(), resource)
+                                .stream()
+                                .noneMatch(it -> it.is(Task.MIGRATE_TO)));
     }
 
     /// Forgets a migration to the host, unless its source has reported success.
@@ -351,7 +365,7 @@ public final class ResourceTrace {
         boolean wasCutOff =
                 was.isUnconfirmed()
                         && ends.isLikely(Cause.LOST)
-                        && migrations.to(host).filter(PastOperation::isPending).isPresent();
+                        && migrations.isSeenCopyingTo(host);
         if (!isElsewhere && !wasCutOff)
             ends.add(cause, host, at, /* wasLikely= */ was == Presence.RUNNING);
         // Only a migration leaves a leftover.

@@ -78,8 +78,9 @@ public final class ResourceTraces {
         return trace.follow(operation, mayMiss);
     }
 
-    /// Processes the states of domains that the hosts report in this CIB. Call this after its operations.
+    /// Processes the records that this CIB has lost, and the states of domains that its hosts report. Call this after its operations.
     public void followReports(Element document, Instant at) {
+        traces.values().forEach(it -> it.noteErasures(document));
         for (Element state : document.grandchildren("status", "node_state").toList()) {
             var host = new NodeName(state.attribute("uname", state.id()));
             String facts = HostFact.valueIn(state);
