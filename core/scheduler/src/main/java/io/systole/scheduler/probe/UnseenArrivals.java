@@ -26,7 +26,8 @@ import java.util.Optional;
 ///   host with only monitor results for the VM: a host that has lost its history is probed again, so it looks like
 ///   that. If the VM's migrations can continue after their agent was killed, it is any host.
 /// - All nodes, if the VM seems stopped and some host has no history of it at all.
-/// - A node on which a start may still be running, although a rewrite has erased its record ([HiddenOperation]).
+/// - A node on which a start may still be running, although a rewrite has erased its record ([HiddenOperation]). That also holds for
+///   a resource that can't migrate, such as a file system.
 final class UnseenArrivals {
     private final Situation situation;
     private final Assignment assignment;
@@ -41,6 +42,7 @@ final class UnseenArrivals {
     /// Returns the nodes to probe before the resource is started, or left down for lack of a node.
     List<Node> nodesToProbe(Primitive resource) {
         boolean hasNode = assignment.node(resource).isPresent();
+        if (hasNode && !resource.isMigratable()) return hiddenStarts(resource);
         boolean isMissed =
                 seemsStopped(resource)
                         ? hasNode || (shouldRun(resource) && !isStoppedByDrain(resource))
@@ -61,6 +63,21 @@ final class UnseenArrivals {
                 .map(OperationHistory::node)
                 .filter(node -> !node.isGuest() && !situation.isActiveOn(resource, node))
                 .filter(this::canBeProbed)
+                .toList();
+    }
+
+    /// A start on the same node needs no probe, because it is queued behind the hidden one.
+    private List<Node> hiddenStarts(Primitive resource) {
+        if (!situation.follows(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+                || !resource.isUnique()
+                || resource.isFenceDevice()
+                || resource.isConnection()
+                || situation.of(resource).isActive()) return List.of();
+        return situation.histories(resource).stream()
+                .filter(it -> HiddenOperation.isPossible(it.entries()))
+                .map(OperationHistory::node)
+                .filter(it -> !it.isGuest() && !assignment.isOn(resource, it))
+                .filter(it -> canBeProbed(it) && scope.isProbed(resource, it))
                 .toList();
     }
 
