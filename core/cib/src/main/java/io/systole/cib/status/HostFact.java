@@ -46,8 +46,7 @@ public sealed interface HostFact {
                         "the processor %s lacks features that its guest uses: %s"
                                 .formatted(where, subject);
                 case NOT_COMPARED ->
-                        "it has just booted, and is yet to be compared with the processor %s"
-                                .formatted(where);
+                        "it is yet to be compared with the processor %s".formatted(where);
                 case MACHINE_TYPE -> "QEMU %s lacks its machine type %s".formatted(where, subject);
                 case UPLINK_LOST -> "its %s has no uplink %s".formatted(subject, where);
                 case NETWORK_SILENT ->
@@ -87,7 +86,7 @@ public sealed interface HostFact {
         CPU_FEATURES,
         MACHINE_TYPE,
 
-        /// The host lacks something that others have, and the guest has booted only just now.
+        /// The host may lack something that the guest uses, and one of them has booted only just now.
         NOT_COMPARED,
         UPLINK_LOST,
         /// The host is not connected to the VM's host, or to any other, by a network of the VM.

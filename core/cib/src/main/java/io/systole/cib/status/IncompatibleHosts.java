@@ -13,6 +13,9 @@ public record IncompatibleHosts(Map<NodeName, HostFact.Unfit> defects) {
     /// The meta-attribute with the features that the guest did not get when it booted: `TIME avx2,bmi1`.
     public static final String UNUSED_FEATURES = "systole-unused-cpu-features";
 
+    /// The transient node attribute with what a host offers.
+    public static final String PLATFORM = "#systole-platform";
+
     /// The permanent node attribute with what a host offers. Only one that lacks something has it, for the guests that boot while it is away.
     public static final String SAVED_PLATFORM = "systole-platform";
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,11 +19,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the hosts that can't continue a running guest: its [IncompatibleHosts], or just after its boot all hosts that may be among them.
+/// Finds the hosts that can't continue a running guest: its [IncompatibleHosts], or all that may be among them just after its boot, or theirs.
 final class Incompatibilities {
     private final SituationBuilder builder;
     private final List<Node> lackingHosts = new ArrayList<>();
     private final Set<Primitive> justBooted = new HashSet<>();
+
+    /// The hosts that have just joined, with the end of their comparison.
+    private final Map<Node, Instant> justJoined = new LinkedHashMap<>();
 
     Incompatibilities(SituationBuilder builder) {
         this.builder = builder;
@@ -31,6 +35,8 @@ final class Incompatibilities {
     /// Call this after the histories have been read.
     void read() {
         var inventory = builder.inventoryBuilder;
+        if (inventory.nodes().stream().anyMatch(it -> platform(it).isPresent()))
+            inventory.nodes().forEach(this::readJoin);
         for (Node host : inventory.nodes())
             if (host.attribute(IncompatibleHosts.SAVED_PLATFORM).isPresent())
                 lackingHosts.add(host);
@@ -51,11 +57,31 @@ final class Incompatibilities {
                 }
     }
 
+    /// A host has joined when its oldest result was recorded. Without any, its probes are yet to come.
+    private void readJoin(Node host) {
+        var inventory = builder.inventoryBuilder;
+        if (!host.isClusterNode()
+                || !builder.of(host).isClean()
+                || !inventory.options().startupProbes()) return;
+        Instant joined =
+                builder.of(host).histories.stream()
+                        .flatMap(it -> it.entries().stream())
+                        .map(HistoryEntry::began)
+                        .min(Comparator.naturalOrder())
+                        .orElse(inventory.now());
+        if (Duration.between(joined, inventory.now()).abs().compareTo(IncompatibleHosts.COMPARISON)
+                < 0) justJoined.put(host, joined.plus(IncompatibleHosts.COMPARISON));
+    }
+
+    private static Optional<String> platform(Node host) {
+        return host.attribute(IncompatibleHosts.PLATFORM);
+    }
+
     /// Returns none for a VM that will boot anew.
     Map<Node, HostFact.Unfit> of(Primitive vm) {
         Optional<String> noted = vm.meta(IncompatibleHosts.ATTRIBUTE);
         var activity = builder.of(vm);
-        if ((noted.isEmpty() && !justBooted.contains(vm))
+        if ((noted.isEmpty() && !justBooted.contains(vm) && justJoined.isEmpty())
                 || !vm.isMigratable()
                 || activity.failed
                 || activity.active.stream()
@@ -72,6 +98,13 @@ final class Incompatibilities {
             lackingHosts.forEach(it ->
                     defects.putIfAbsent(
                             it, new HostFact.Unfit(vm.id(), HostFact.Defect.NOT_COMPARED, "")));
+        Optional<String> own = activity.active.stream().findFirst().flatMap(it -> platform(it));
+        justJoined.forEach((host, end) -> {
+            if (own.isEmpty() || own.equals(platform(host))) return;
+            defects.putIfAbsent(
+                    host, new HostFact.Unfit(vm.id(), HostFact.Defect.NOT_COMPARED, ""));
+            builder.inventoryBuilder.changes().at(end);
+        });
         activity.active.forEach(defects::remove);
         return Collections.unmodifiableMap(defects);
     }

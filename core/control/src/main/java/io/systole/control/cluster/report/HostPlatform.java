@@ -1,6 +1,7 @@
 package io.systole.control.cluster.report;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.IncompatibleHosts;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.NodeName;
 import java.util.LinkedHashMap;
@@ -22,7 +23,7 @@ public record HostPlatform(
         List<String> machines,
         List<String> models,
         List<String> absent) {
-    public static final String ATTRIBUTE = "#systole-platform";
+    public static final String ATTRIBUTE = IncompatibleHosts.PLATFORM;
 
     public static final HostPlatform UNKNOWN =
             new HostPlatform("", List.of(), List.of(), List.of());
