@@ -252,6 +252,8 @@ final class RequestHandler {
                         .header("recheck-by")
                         .filter(_ -> policy == Policy.CONTINUITY)
                         .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds)));
+        // The header has whole seconds, and the controller must not ask before the end.
+        Optional<Instant> endOfWait = clearances.end(now).map(it -> it.plusSeconds(1));
         logAccepted(firstViolation(decision.accepted()));
         logPlanWarning(decision.schedule().warning());
         var explanation = decision.schedule().explanation();
@@ -262,7 +264,8 @@ final class RequestHandler {
         InputSeries series = seriesOf(decision.graph(), problems.check(document));
         return new DaemonDecision(
                 transition,
-                GraphXml.write(decision.graph()),
+                GraphXml.write(
+                        endOfWait.map(decision.graph()::recheckedBy).orElse(decision.graph())),
                 now,
                 series,
                 InputArchive.limitOf(series, cib, now),
@@ -274,7 +277,7 @@ final class RequestHandler {
                                         decision.schedule().heldResources(), alarms)),
                 /* notice= */ firstViolation(decision.prevented())
                         .map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
-                /* askAgain= */ Stream.concat(recheck.stream(), clearances.end(now).stream())
+                /* askAgain= */ Stream.concat(recheck.stream(), endOfWait.stream())
                         .min(Comparator.naturalOrder()));
     }
 

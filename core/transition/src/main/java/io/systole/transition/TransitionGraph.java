@@ -1,7 +1,10 @@
 package io.systole.transition;
 
+import io.systole.model.LenientParser;
 import io.systole.model.Task;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +50,20 @@ public record TransitionGraph(
 
     public Optional<String> header(String name) {
         return Optional.ofNullable(header.get(name));
+    }
+
+    /// Returns the graph with which the controller asks for a new plan at this time, unless it is to ask earlier.
+    public TransitionGraph recheckedBy(Instant latest) {
+        long second = latest.getEpochSecond();
+        var changed = new LinkedHashMap<>(header);
+        changed.put(
+                "recheck-by",
+                Long.toString(
+                        Math.min(
+                                second,
+                                LenientParser.integer(header("recheck-by").orElse(""))
+                                        .orElse(second))));
+        return new TransitionGraph(changed, synapses, hopeless);
     }
 
     /// Returns the steps by id, including the hopeless ones.

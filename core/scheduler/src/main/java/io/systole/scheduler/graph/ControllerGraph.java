@@ -1,6 +1,5 @@
 package io.systole.scheduler.graph;
 
-import io.systole.model.LenientParser;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionGraph.Synapse;
@@ -45,13 +44,7 @@ public final class ControllerGraph {
     /// must not be queued behind other steps.
     public static TransitionGraph withFencingFirst(TransitionGraph graph, Instant now) {
         if (!graph.hasWork()) return graph;
-        long soon = now.plus(SOON).getEpochSecond();
-        long plannedRecheck =
-                graph.header("recheck-by")
-                        .map(text -> LenientParser.integer(text).orElse(soon))
-                        .orElse(soon);
-        var header = new LinkedHashMap<>(graph.header());
-        header.put("recheck-by", Long.toString(Math.min(plannedRecheck, soon)));
+        var header = graph.recheckedBy(now.plus(SOON)).header();
         // A synapse is a step with its inputs. The fencings are copied first, then the others, and
         // all are renumbered.
         var synapses = new ArrayList<Synapse>(graph.synapses().size());
