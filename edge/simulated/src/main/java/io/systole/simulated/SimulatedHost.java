@@ -203,6 +203,11 @@ public final class SimulatedHost {
                 fault.orElse(null) instanceof Fault.Hangs
                         || (isGuestBusy && !convergesByItself)
                         || length.compareTo(call.timeout()) > 0;
+        // An agent that is missing can't hang.
+        if (isKilled && agents.lacksAgent(call.resource(), name)) {
+            isKilled = false;
+            length = Duration.ZERO;
+        }
         calls.add(running);
         agents.begin(call, name());
         stopMonitors(call);
