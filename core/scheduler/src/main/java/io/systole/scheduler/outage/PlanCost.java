@@ -1,12 +1,10 @@
 package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
-import io.systole.model.Task;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.need.ServingInstances;
-import io.systole.scheduler.plan.PlanPaths;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -64,7 +62,6 @@ public final class PlanCost {
     /// Sorted by weight, the greatest first.
     private final Loss[] losses;
 
-    private final ImpactAnalysis analysis;
     private final Supplier<PlanFaults> faultCounter;
     private @Nullable PlanFaults faults;
 
@@ -81,12 +78,10 @@ public final class PlanCost {
             if (staysDown(it, analysis) && !stopped.contains(it))
                 found.add(lossOfDown(it, waiting.contains(it), analysis));
         this.losses = found.stream().sorted(Loss.BY_WEIGHT.reversed()).toArray(Loss[]::new);
-        this.analysis = analysis;
         this.faultCounter = faults;
     }
 
-    private PlanCost(Loss[] losses, ImpactAnalysis analysis, Supplier<PlanFaults> faults) {
-        this.analysis = analysis;
+    private PlanCost(Loss[] losses, Supplier<PlanFaults> faults) {
         this.losses = losses;
         this.faultCounter = faults;
     }
@@ -97,7 +92,6 @@ public final class PlanCost {
                 Arrays.stream(losses)
                         .filter(it -> !resources.contains(it.resource()))
                         .toArray(Loss[]::new),
-                analysis,
                 this::faults);
     }
 
@@ -226,6 +220,15 @@ public final class PlanCost {
         return Arrays.stream(losses).filter(Loss::isAvoidable).map(Loss::resource).toList();
     }
 
+    /// Returns those of the avoidable losses that weigh as much as the first.
+    public List<Primitive> greatestAvoidableLosses() {
+        var all = Arrays.stream(losses).filter(Loss::isAvoidable).toList();
+        return all.stream()
+                .takeWhile(it -> Loss.BY_WEIGHT.compare(it, all.getFirst()) == 0)
+                .map(Loss::resource)
+                .toList();
+    }
+
     /// Whether this plan is better than the other. With equal losses, the plan with fewer faults costs less.
     public boolean isLowerThan(PlanCost other) {
         int byLosses = Arrays.compare(losses, other.losses, Loss.BY_WEIGHT);
@@ -233,28 +236,6 @@ public final class PlanCost {
                 Arrays.compare(outweighingDrain(), other.outweighingDrain(), Loss.BY_WEIGHT) < 0;
         if (byLosses > 0 || faults().exceed(other.faults(), mayDelayDrain)) return false;
         return byLosses < 0 || other.faults().exceed(faults(), /* mayDelayDrain= */ false);
-    }
-
-    /// Like [#isLowerThan], but among equals the plan wins in which fewer recoveries wait for a migration, and then the one with fewer
-    /// migrations for room.
-    public boolean isLowerOrQuickerThan(PlanCost other) {
-        if (isLowerThan(other)) return true;
-        if (Arrays.compare(losses, other.losses, Loss.BY_WEIGHT) != 0
-                || faults().exceed(other.faults(), /* mayDelayDrain= */ false)) return false;
-        int byWaits = Long.compare(waitingRecoveries(), other.waitingRecoveries());
-        return byWaits < 0
-                || (byWaits == 0
-                        && analysis.makingRoom().size() < other.analysis.makingRoom().size());
-    }
-
-    private long waitingRecoveries() {
-        var migrations = analysis.plan().chosen(it -> it.is(Task.MIGRATE_TO));
-        return new PlanPaths(analysis.plan())
-                .withSuccessors(migrations).stream()
-                        .filter(it -> it.performs(Task.START))
-                        .filter(it ->
-                                it.isOf(vm -> vm.isUnique() && !analysis.situation().isServing(vm)))
-                        .count();
     }
 
     /// Whether this plan has no greater losses and no more faults than the other, except that a drain may take longer.

@@ -43,6 +43,12 @@ public sealed interface BanReason {
     /// The resource is stopped so that its host can shut down.
     record Shutdown() implements BanReason {}
 
+    /// The resource waits for something that is down, and another resource needs the room.
+    record CannotStart() implements BanReason {}
+
+    /// The node has no room for the resource, so the instance that the resource must run with should be promoted elsewhere.
+    record NoRoom() implements BanReason {}
+
     /// A migration to the node has failed, and another target has waited longer for its turn.
     record TriedLast() implements BanReason {}
 
@@ -64,6 +70,8 @@ public sealed interface BanReason {
                     AwaitsStorage _,
                     Shutdown _,
                     Displaced _,
+                    CannotStart _,
+                    NoRoom _,
                     TriedLast _ ->
                     Optional.empty();
         };
@@ -83,6 +91,8 @@ public sealed interface BanReason {
             case DiskOutdated it -> it.disk().describe();
             case StaleCopy it -> it.replication().describe();
             case AwaitsStorage it -> it.outage().describe();
+            case NoRoom _ -> "that node has no room for it";
+            case CannotStart _ -> "it can't start yet, and another resource needs the room";
             case TriedLast _ -> "migrating it there has failed, and another node is tried first";
             case Displaced it -> it.purpose().describe();
             case Shutdown _ -> "no other node is ready for it, and a shutdown can't wait";
