@@ -13,9 +13,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-class ClearanceWaitTest extends RunningDaemon {
+class ClearanceWaitTest {
     /// n2 has been fenced, and n1 has examined nothing.
     private static final String CIB =
             """
@@ -44,18 +45,21 @@ class ClearanceWaitTest extends RunningDaemon {
                 CibReader.fromTree(document), NOW, Policy.CONTINUITY, 1, "3.19.0");
     }
 
-    /// Nothing else changes while `systoled` hangs, so only the graph's time makes the controller ask again.
-    @Test
-    void theControllerIsToldToAskAgainAtTheLimit() throws Exception {
-        try (var controller = start()) {
-            Element waiting = controller.ask(document);
-            long latest = Instant.now().plus(ClearanceWait.LIMIT).getEpochSecond() + 1;
-            assertEquals(List.of(), operations(waiting));
-            long recheck = Long.parseLong(graph(waiting).attribute("recheck-by", "0"));
-            assertTrue(0 < recheck && recheck <= latest, "recheck-by is " + recheck);
+    @Nested
+    class InTheDaemon extends RunningDaemon {
+        /// Nothing else changes while `systoled` hangs, so only the graph's time makes the controller ask again.
+        @Test
+        void theControllerIsToldToAskAgainAtTheLimit() throws Exception {
+            try (var controller = start()) {
+                Element waiting = controller.ask(document);
+                long latest = Instant.now().plus(ClearanceWait.LIMIT).getEpochSecond() + 1;
+                assertEquals(List.of(), operations(waiting));
+                long recheck = Long.parseLong(graph(waiting).attribute("recheck-by", "0"));
+                assertTrue(0 < recheck && recheck <= latest, "recheck-by is " + recheck);
 
-            skipped = Duration.between(Instant.now(), Instant.ofEpochSecond(recheck));
-            assertEquals(List.of("db_start_0"), operations(controller.ask(document)));
+                skipped = Duration.between(Instant.now(), Instant.ofEpochSecond(recheck));
+                assertEquals(List.of("db_start_0"), operations(controller.ask(document)));
+            }
         }
     }
 
