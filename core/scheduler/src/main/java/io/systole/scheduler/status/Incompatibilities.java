@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the hosts that can't continue a running guest: its [IncompatibleHosts], or all that may be among them just after its boot, or theirs.
+/// Finds the hosts that can't continue a running guest: its [IncompatibleHosts], and those that are yet to be compared with it, because the
+/// guest has just booted or the host has just joined.
 final class Incompatibilities {
     private final SituationBuilder builder;
     private final List<Node> lackingHosts = new ArrayList<>();
