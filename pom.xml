@@ -71,6 +71,7 @@
 
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.1</archunit.version>
+    <choco.version>6.0.2</choco.version>
     <jmh.version>1.37</jmh.version>
     <slf4j.version>2.0.20</slf4j.version>
     <closure.version>v20261118</closure.version>
@@ -262,6 +263,11 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.choco-solver</groupId>
+        <artifactId>choco-solver</artifactId>
+        <version>${choco.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

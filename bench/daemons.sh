@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Asks Pacemaker's scheduler daemon and Systole's the same questions, as a cluster's controller does, and prints a table.
 #
-#   bench/daemons.sh [--built] [--questions FOLDER] [--former FOLDER] [HOSTSxVMS]...
+#   bench/daemons.sh [--built] [--questions FOLDER] [--former FOLDER] [HOSTSxVMS | CIB.xml]...
 #
 #   --built       uses the last build as it is
 #   --questions   keeps the questions in this folder, and uses those that are there: large ones take minutes to write
@@ -21,7 +21,7 @@ while [ $# -gt 0 ]; do
         --built) built=true ;;
         --questions) questions=${2:?--questions needs a folder}; shift ;;
         --former) former=${2:?--former needs a folder}; shift ;;
-        [0-9]*x[0-9]*) sizes+=("$1") ;;
+        *.xml | [0-9]*x[0-9]*) sizes+=("$1") ;;
         -h | --help) sed -n '2,/^set/s/^# \{0,1\}//p' "$0"; exit 0 ;;
         *) echo "daemons: what is '$1'? See --help." >&2; exit 64 ;;
     esac
@@ -59,17 +59,23 @@ ask() { # NAME PROGRAM POLICY SECONDS-OF-REST
     printf '%s ' "$1"
     # The pause lets each daemon save its input.
     unshare --net --mount --fork --pid --mount-proc --kill-child bash "$folder/ask" "$2" "$4" \
-        "${java[@]}" io.systole.bench.SendRequests "$questions/$size/$3" $((250 + hosts * vms / 18))
+        "${java[@]}" io.systole.bench.SendRequests "$asked/$3" $((250 + hosts * vms / 18))
 }
 
 for size in "${sizes[@]}"; do
-    hosts=${size%x*} vms=${size#*x}
-    [ -e "$questions/$size/measured/06" ] || "${java[@]}" io.systole.bench.WriteRequests "$hosts" "$vms" "$questions/$size"
-    echo "$hosts hosts, $vms VMs"
-    "${java[@]}" io.systole.bench.TransportTiming "$questions/$size/pacemaker/01"
+    asked=$questions/$(basename "$size")
+    if [[ $size == *.xml ]]; then
+        hosts=$(grep -o '<node ' "$size" | wc -l) vms=$(grep -o '<primitive ' "$size" | wc -l) source=("$size") kinds=(pacemaker continuity)
+        echo "$size"
+    else
+        hosts=${size%x*} vms=${size#*x} source=("${size%x*}" "${size#*x}") kinds=(pacemaker continuity measured)
+        echo "$hosts hosts, $vms VMs"
+    fi
+    [ -e "$asked/${kinds[-1]}/06" ] || "${java[@]}" io.systole.bench.WriteRequests "${source[@]}" "$asked"
+    "${java[@]}" io.systole.bench.TransportTiming "$asked/pacemaker/01"
     {
         ask stock "$stock" pacemaker 0
-        for kind in pacemaker continuity measured; do
+        for kind in "${kinds[@]}"; do
             ask "$kind" "$folder/scheduler/pacemaker-schedulerd" "$kind" $((vms < 1000 ? 0 : 10))
             [ -z "$former" ] || [ "$kind" = pacemaker ] || ask former "$folder/former/pacemaker-schedulerd" "$kind" $((vms < 1000 ? 0 : 10))
         done

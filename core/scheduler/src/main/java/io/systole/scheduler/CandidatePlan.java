@@ -3,13 +3,10 @@ package io.systole.scheduler;
 import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.scheduler.graph.GraphWriter;
-import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.PlanCost;
 import io.systole.scheduler.outage.PlanFaults;
-import io.systole.scheduler.placement.DirectedMove;
-import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.recovery.AwaitedStorage;
@@ -17,7 +14,6 @@ import io.systole.scheduler.recovery.Deferral;
 import io.systole.scheduler.recovery.PostponedRecoveries;
 import io.systole.scheduler.recovery.UrgentActions;
 import io.systole.scheduler.verification.PlanVerifier;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,32 +37,6 @@ final class CandidatePlan {
 
     Holds holds() {
         return analysis.assignment().holds();
-    }
-
-    /// Returns the holds, with the migrations of this plan as directed moves.
-    Holds holdsWithTargets() {
-        var moves = new ArrayList<DirectedMove>();
-        for (Primitive vm : feasible().migrating()) {
-            Node target = analysis.assignment().node(vm).orElseThrow();
-            moves.add(
-                    new DirectedMove(vm, target, new DirectedMove.Spares(vm, /* isDown= */ false)));
-        }
-        return holds().with(moves);
-    }
-
-    /// Returns [#holdsWithTargets], and keeps on its node what this plan leaves there.
-    Holds holdsWithAllPlaces() {
-        var situation = analysis.situation();
-        var stays = new ArrayList<DirectedMove>();
-        for (Node node : situation.nodes())
-            for (Primitive it : situation.runningOn(node))
-                if (it.isUnique()
-                        && situation.isServing(it)
-                        && analysis.assignment().isOn(it, node))
-                    stays.add(
-                            new DirectedMove(
-                                    it, node, new DirectedMove.Spares(it, /* isDown= */ false)));
-        return holdsWithTargets().with(stays);
     }
 
     /// Returns the analysis without the actions that could never begin, or must not begin yet. A plan can contain such actions
@@ -109,15 +79,6 @@ final class CandidatePlan {
     UrgentActions urgent() {
         if (urgent == null) urgent = new UrgentActions(analysis, feasible().plan());
         return urgent;
-    }
-
-    /// Whether a resource is held to spare another that a shutdown leaves without a node all the same.
-    boolean hasFutileHold() {
-        return holds().inPlace().stream()
-                .anyMatch(it ->
-                        it.reason() instanceof HoldReason.Spares(Primitive other)
-                                && analysis.situation().isDownOrLosesNode(other)
-                                && analysis.assignment().node(other).isEmpty());
     }
 
     PlanCost cost() {

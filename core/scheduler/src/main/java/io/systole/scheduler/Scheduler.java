@@ -4,6 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.model.Behavior;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.arrangement.RoomSearch;
 import io.systole.scheduler.assignment.Assigner;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
@@ -15,6 +16,7 @@ import io.systole.scheduler.fencing.FencingPlanner;
 import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.hold.HoldPlanner;
 import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migration.ChangeMonitorPlanner;
 import io.systole.scheduler.migration.MigrationHistoryCleanup;
 import io.systole.scheduler.migration.MigrationTimeout;
@@ -36,6 +38,7 @@ import io.systole.scheduler.ordering.SummaryNodes;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.RoomProof;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
@@ -76,8 +79,8 @@ public final class Scheduler {
     /// The plans of all rounds so far, from which the explanation is built.
     private final List<ImpactAnalysis> rounds = new ArrayList<>();
 
-    /// The situation as the policy `pacemaker` reads it, once that is needed.
-    private @Nullable Situation stock;
+    /// The model of the final plan, once an explanation needs it.
+    private @Nullable RoomSearch finalSearch;
 
     /// Returns the cluster option `scheduling-policy`, if it is set.
     public static Optional<Policy> policyOf(Cib cib, Instant now) {
@@ -139,8 +142,7 @@ public final class Scheduler {
                         ? new ReplanningLoop(
                                         input.policy(),
                                         new HoldPlanner(situation, constraintIndex, needs),
-                                        this::planAndRemember,
-                                        this::placeAsPacemaker)
+                                        this::planAndRemember)
                                 .cheapest()
                         : new ReplanningLoop.Result(guardedPlan(), /* isCutShort= */ false);
         // The feasible part of a plan lacks the actions that could never begin, or must not begin
@@ -151,7 +153,20 @@ public final class Scheduler {
                 result.plan(),
                 plan -> withOptionalOrders(plan, analysis),
                 result.isCutShort(),
-                new Explanation(drift, analysis, rounds, result.plan().analysis()::stuckActions));
+                new Explanation(
+                        drift,
+                        analysis,
+                        rounds,
+                        result.plan().analysis()::stuckActions,
+                        it -> disprove(it, result.plan())));
+    }
+
+    private Optional<RoomProof> disprove(Primitive resource, CandidatePlan plan) {
+        if (finalSearch == null) {
+            var planner = new HoldPlanner(situation, constraintIndex, needs);
+            finalSearch = new RoomSearch(planner.review(plan.analysis()), planner.standingHolds());
+        }
+        return finalSearch.disprove(resource);
     }
 
     /// Plans by Pacemaker's rules, and again while that would start a VM on old data or twice, or take a foreign guest's storage away.
@@ -170,18 +185,6 @@ public final class Scheduler {
         var round = plan(holds);
         rounds.add(round.analysis());
         return round;
-    }
-
-    /// Returns the placement under the policy `pacemaker`, which [ReplanningLoop] tries as one of its candidates. The
-    /// situation is derived again, because that policy reads the histories differently.
-    ///
-    /// @param forTies decides whether the missing ties to storage are supplied
-    private Assignment placeAsPacemaker(Policy forTies) {
-        if (stock == null)
-            stock =
-                    InterpretedStatus.read(
-                            Inventory.expand(input.cib(), input.now(), Policy.PACEMAKER));
-        return place(stock, Constraints.resolve(stock.inventory(), stock, forTies), Holds.NONE);
     }
 
     private static Assignment place(Situation situation, Constraints constraints, Holds holds) {

@@ -1,5 +1,6 @@
 package io.systole.bench;
 
+import java.time.Instant;
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
@@ -29,6 +30,8 @@ import java.util.stream.Stream;
 /// median of each in milliseconds, and the median ratios. The cases take turns, and half of the time is for warming up. `FORMER` is a directory with the jars of an
 /// earlier build, whose decisions are timed in the same turns.
 ///
+/// `DecisionTiming SECONDS FILE…` times these CIBs instead, and compares each with the first.
+///
 /// - `drain`: the generated cluster, in which one host is drained.
 /// - `loss`: all hosts are full of independent VMs that can't migrate, and the first is lost. Its VMs stay down.
 /// - `room`: the same, but four of its VMs have a higher priority, so that others give way.
@@ -44,8 +47,12 @@ public final class DecisionTiming {
     }
 
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+        if (arguments.length > 1 && Files.isRegularFile(Path.of(arguments[1]))) {
+            timeFiles(arguments[0], List.of(arguments).subList(1, arguments.length));
+            return;
+        }
         if (arguments.length < 3 || arguments.length > 4) {
-            System.err.println("usage: DecisionTiming HOSTS VMS SECONDS [FORMER]");
+            System.err.println("usage: DecisionTiming HOSTS VMS SECONDS [FORMER] | SECONDS FILE...");
             System.exit(64);
         }
         int hosts = Integer.parseInt(arguments[0]);
@@ -54,7 +61,25 @@ public final class DecisionTiming {
         if (arguments.length == 4)
             formerCases(Path.of(arguments[3]), hosts, vms)
                     .forEach((name, it) -> cases.put(name + ", former", (LongSupplier) it));
-        long half = Long.parseLong(arguments[2]) * 500_000_000L;
+        var times = timeAndPrint(cases, arguments[2]);
+        for (String name : List.of("drain", "loss", "room"))
+            printRatio(times, name, name + ", former");
+        printRatio(times, "room", "loss");
+    }
+
+    private static void timeFiles(String seconds, List<String> files) throws IOException {
+        var cases = new LinkedHashMap<String, LongSupplier>();
+        for (String file : files) {
+            Cib cib = new BenchmarkRun(Files.readAllBytes(Path.of(file))).read();
+            cases.put(file, () -> decide(cib));
+        }
+        var times = timeAndPrint(cases, seconds);
+        files.stream().skip(1).forEach(it -> printRatio(times, it, files.getFirst()));
+    }
+
+    private static Map<String, List<Long>> timeAndPrint(
+            SequencedMap<String, LongSupplier> cases, String seconds) {
+        long half = Long.parseLong(seconds) * 500_000_000L;
         time(cases, half);
         var times = time(cases, half);
         times.forEach((name, nanos) ->
@@ -63,9 +88,7 @@ public final class DecisionTiming {
                         name,
                         median(nanos.stream().mapToDouble(it -> it / 1e6)),
                         cases.getOrDefault(name, () -> 0).getAsLong()));
-        for (String name : List.of("drain", "loss", "room"))
-            printRatio(times, name, name + ", former");
-        printRatio(times, "room", "loss");
+        return times;
     }
 
     /// Compares the two within each turn, because the machine's speed varies from turn to turn.
@@ -133,7 +156,7 @@ public final class DecisionTiming {
 
     /// Returns the number of real starts.
     private static long decide(Cib cib) {
-        var now = cib.executionDate().orElseThrow();
+        var now = cib.executionDate().orElseGet(Instant::now);
         return LiveScheduler.decide(cib, now, Policy.CONTINUITY, 1, "3.16.1")
                 .graph()
                 .steps()

@@ -23,14 +23,25 @@ import java.util.List;
 /// `WriteRequests HOSTS VMS DIRECTORY`. There is a directory for each policy, and one for `continuity` with measured memory.
 ///
 /// Each CIB is the previous one with its plan carried out and the next event applied.
+///
+/// `WriteRequests FILE DIRECTORY` repeats the CIB of that file instead.
 public final class WriteRequests {
     private static final Instant NOW = Instant.ofEpochSecond(Long.parseLong(StatusWriter.NOW));
+
+    private static final int REPETITIONS = 6;
 
     private WriteRequests() {}
 
     public static void main(String[] arguments) throws IOException {
+        if (arguments.length == 2) {
+            Element document = new BenchmarkRun(Files.readAllBytes(Path.of(arguments[0]))).read().root();
+            for (int number = 1; number <= REPETITIONS; number++)
+                for (String policy : List.of("pacemaker", "continuity"))
+                    write(Path.of(arguments[1], policy), number, withOption("scheduling-policy", policy, document.with("num_updates", "" + number)));
+            return;
+        }
         if (arguments.length != 3) {
-            System.err.println("usage: WriteRequests HOSTS VMS DIRECTORY");
+            System.err.println("usage: WriteRequests HOSTS VMS DIRECTORY | FILE DIRECTORY");
             System.exit(64);
         }
         var shape = ClusterShape.of(Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]));
@@ -47,21 +58,16 @@ public final class WriteRequests {
                             .without("execution-date")
                             .with("epoch", "" + epoch)
                             .with("num_updates", "" + number);
-            for (String name : List.of("pacemaker", "continuity", "measured")) {
-                String text =
-                        requestXml(
-                                number,
-                                name.equals("measured")
-                                        ? measured(shape, document)
-                                        : withOption("scheduling-policy", name, document));
-                var frames =
-                        MessageWriter.request(
-                                HeaderLayout.UNTIL_3_0_0, number, text, SendRequests.BUFFER_SIZE);
-                Path directory = Files.createDirectories(Path.of(arguments[2], name));
-                Files.write(directory.resolve("%02d".formatted(number)), frames.getFirst());
-            }
+            for (String policy : List.of("pacemaker", "continuity"))
+                write(Path.of(arguments[2], policy), number, withOption("scheduling-policy", policy, document));
+            write(Path.of(arguments[2], "measured"), number, measured(shape, document));
             cib = Simulation.after(Simulation.schedule(cib, List.of(), Policy.PACEMAKER, NOW));
         }
+    }
+
+    private static void write(Path directory, int number, Element document) throws IOException {
+        var frames = MessageWriter.request(HeaderLayout.UNTIL_3_0_0, number, requestXml(number, document), SendRequests.BUFFER_SIZE);
+        Files.write(Files.createDirectories(directory).resolve("%02d".formatted(number)), frames.getFirst());
     }
 
     /// Returns the events, one per request: a host is lost (the first request of a new DC); nothing changes; the host returns;

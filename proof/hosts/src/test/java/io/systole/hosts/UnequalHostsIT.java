@@ -3,9 +3,11 @@ package io.systole.hosts;
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.LIBVIRT;
+import static io.systole.hosts.domain.SizedGuests.memory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.hosts.domain.SizedGuests;
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.domain.DomainCluster;
@@ -32,15 +34,13 @@ import org.junit.jupiter.api.TestMethodOrder;
 class UnequalHostsIT {
     private static DomainCluster domains;
     private static Cluster cluster;
+    private static SizedGuests sized;
 
     @BeforeAll
     static void start() throws IOException {
         domains = DomainCluster.start("xen1", "xen2", "xen3");
         cluster = domains.cluster();
-        // Each host has 2400 MB, and so 1800 MB for guests.
-        for (Host host : domains.hosts())
-            host.run(
-                    "sed 's/^MemTotal:.*/MemTotal: 2457600 kB/' /proc/meminfo >/run/meminfo; mount --bind /run/meminfo /proc/meminfo");
+        sized = new SizedGuests(domains);
     }
 
     @AfterAll
@@ -51,12 +51,12 @@ class UnequalHostsIT {
     @Test
     @Order(1)
     void aDrainFindsTheOnlyWayInWhichTheGuestsFit() {
-        define("db", "xen1", memory(600));
-        define("web", "xen1", memory(500));
-        define("mail", "xen1", memory(500));
-        define("second", "xen2", memory(800));
-        define("third", "xen3", memory(1200));
-        add("db web mail second third");
+        sized.define("db", "xen1", memory(600));
+        sized.define("web", "xen1", memory(500));
+        sized.define("mail", "xen1", memory(500));
+        sized.define("second", "xen2", memory(800));
+        sized.define("third", "xen3", memory(1200));
+        sized.add("db web mail second third");
         domains.untilAnswers(
                 "drain xen1 --plan",
                 "knows all sizes",
@@ -66,8 +66,8 @@ class UnequalHostsIT {
 
         domains.systole("drain xen1 --yes").expectSuccess();
 
-        assertEquals(List.of("mail", "second", "web"), guestsOn("xen2"));
-        assertEquals(List.of("db", "third"), guestsOn("xen3"));
+        assertEquals(List.of("mail", "second", "web"), sized.on("xen2"));
+        assertEquals(List.of("db", "third"), sized.on("xen3"));
         domains.systole("undrain xen1 --yes").expectSuccess();
         assertSays("drain xen1 --plan", "judging by 3 earlier migrations");
         for (String guest : List.of("db", "web", "mail")) assertEquals(1, cluster.boots(guest));
@@ -76,6 +76,9 @@ class UnequalHostsIT {
     @Test
     @Order(2)
     void aGuestThatFitsNowhereIsNotMigratedButRecovered() {
+        // Without this one, web and mail would make room.
+        sized.define("small", "xen1", memory(200));
+        sized.add("small");
         domains.untilAnswers(
                 "status",
                 "names the missing memory",
@@ -88,29 +91,29 @@ class UnequalHostsIT {
                 words(refused.output())
                         .matches(".*200 MB of memory are missing.*memory-overcommit.*--force.*"),
                 refused.output());
-        assertEquals(List.of("third"), guestsOn("xen3"));
+        assertEquals(List.of("third"), sized.on("xen3"));
 
         domains.lose(domains.host("xen3"));
 
         until("the guest has booted again", () -> cluster.boots("third") == 2);
-        assertEquals(List.of("second", "third"), guestsOn("xen2"));
+        assertEquals(List.of("second", "third"), sized.on("xen2"));
         domains.untilWhole();
     }
 
     @Test
     @Order(3)
     void aGuestGoesOnlyToAHostThatHasItsFeaturesAndItsMachineType() {
-        for (String guest : List.of("db", "web", "mail", "second", "third")) cluster.disable(guest);
+        for (String guest : List.of("db", "web", "mail", "small", "second", "third")) cluster.disable(guest);
         // An operation would fail while libvirtd restarts.
-        until("all guests are off", () -> guestsOn("xen2").isEmpty() && guestsOn("xen3").isEmpty());
+        until("all guests are off", () -> sized.on("xen2").isEmpty() && sized.on("xen3").isEmpty());
         cluster.untilIdle();
         domains.host("xen2").run("pretend-processor Nehalem");
         domains.host("xen3").run("pretend-processor Westmere pc-i440fx-7.0");
-        define("aes", "xen1", model("Westmere"));
-        define("typed", "xen1", "s|machine='pc'|machine='pc-i440fx-7.0'|;" + model("Conroe"));
+        sized.define("aes", "xen1", model("Westmere"));
+        sized.define("typed", "xen1", "s|machine='pc'|machine='pc-i440fx-7.0'|;" + model("Conroe"));
         // Without KVM, this mode stands for host-passthrough.
-        define("all", "xen1", "s|<on_reboot>|<cpu mode='maximum'/>&|");
-        add("aes typed all");
+        sized.define("all", "xen1", "s|<on_reboot>|<cpu mode='maximum'/>&|");
+        sized.add("aes typed all");
         domains.untilAnswers(
                 "drain xen1 --plan",
                 "names the features",
@@ -121,9 +124,9 @@ class UnequalHostsIT {
 
         domains.systole("drain xen1 --partly --yes");
 
-        assertEquals(List.of("all"), guestsOn("xen1"));
-        assertEquals(List.of("typed"), guestsOn("xen2"));
-        assertEquals(List.of("aes"), guestsOn("xen3"));
+        assertEquals(List.of("all"), sized.on("xen1"));
+        assertEquals(List.of("typed"), sized.on("xen2"));
+        assertEquals(List.of("aes"), sized.on("xen3"));
         assertSays("why all", "lacks features that its guest uses: .*avx");
         assertSays("why-not aes xen2", "uses: aes");
         assertSays("why-not typed xen3", "lacks its machine type pc-i440fx-7.0");
@@ -135,8 +138,8 @@ class UnequalHostsIT {
     @Order(4)
     void libvirtComparesTheProcessorsAlike() {
         List<String> guests = List.of("Penryn", "SandyBridge", "Haswell", "Broadwell");
-        guests.forEach(it -> define(it, "xen1", model(it)));
-        add(String.join(" ", guests));
+        guests.forEach(it -> sized.define(it, "xen1", model(it)));
+        sized.add(String.join(" ", guests));
         guests.forEach(it ->
                 domains.host("xen1")
                         .run(
@@ -180,7 +183,7 @@ class UnequalHostsIT {
     @Test
     @Order(5)
     void declaringTheCapacitiesStopsNothing() {
-        List<String> before = guestsOn("xen1");
+        List<String> before = sized.on("xen1");
 
         domains.systole("declare-capacity --yes").expectSuccess();
 
@@ -190,38 +193,13 @@ class UnequalHostsIT {
                 domains.anyHost()
                         .run("crm_attribute --utilization -N xen1 -n hv_memory -G -q")
                         .strip());
-        assertEquals(before, guestsOn("xen1"));
+        assertEquals(before, sized.on("xen1"));
         for (String guest : before) assertEquals(1, cluster.boots(guest), guest);
-    }
-
-    private static String memory(int mebibytes) {
-        return "s|MiB'>2<|MiB'>%d<|".formatted(mebibytes);
     }
 
     /// The guest gets those features of the model that QEMU can emulate.
     private static String model(String name) {
         return "s|<on_reboot>|<cpu check='none'><model>%s</model></cpu>&|".formatted(name);
-    }
-
-    /// @param edit a script for `sed`
-    private static void define(String guest, String host, String edit) {
-        domains.host(host)
-                .run(
-                        "make-guest %1$s && sed -i \"%2$s\" /shared/%1$s.xml && virsh define /shared/%1$s.xml && virsh start %1$s"
-                                .formatted(guest, edit));
-    }
-
-    private static void add(String guests) {
-        domains.systole("add %s %s".formatted(guests, DomainCluster.PARAMETERS)).expectSuccess();
-    }
-
-    private static List<String> guestsOn(String host) {
-        return domains.host(host)
-                .run("virsh list --name")
-                .lines()
-                .filter(it -> !it.isEmpty())
-                .sorted()
-                .toList();
     }
 
     private static void assertSays(String arguments, String pattern) {

@@ -74,9 +74,9 @@ final class Tables {
                     outage       | inventory transfer migrationhistory hostfact situation drift constraint placement need plan capacity
                     replanning   | capacity inventory migrationhistory hostfact situation constraint placement need outage
                     recovery     | inventory transfer migrationhistory service situation constraint placement need plan precedence outage replanning storage hostfact
-                    ban          | inventory migrationhistory hostfact situation constraint placement need plan outage replanning
+                    ban          | inventory transfer migrationhistory hostfact situation constraint placement need plan outage replanning
                     hold         | inventory transfer migrationhistory situation constraint placement need plan outage replanning ban storage
-                    candidate    | capacity inventory transfer migrationhistory hostfact situation constraint placement need plan outage replanning hold
+                    arrangement  | inventory situation constraint placement need capacity promotion plan outage replanning
                     explain      | inventory transfer migrationhistory hostfact service alarm situation drift observe constraint placement plan outage recovery storage need
                     .            | *
                     """);

@@ -12,7 +12,6 @@ import io.systole.scheduler.placement.ScoreTables;
 import io.systole.scheduler.placement.UtilizationLine;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Assigns all resources to nodes, given their initial scores. This is the entry point of the placement stage.
@@ -24,20 +23,7 @@ public final class Assigner {
 
     public static Assignment assign(
             Inventory inventory, Situation situation, Constraints constraints, ScoreTables scores) {
-        var context =
-                new AssignmentContext(
-                        inventory, situation, constraints, scores, /* packing= */ Map.of());
-        Assignment first = assign(context, scores);
-        var packing = context.memory.packing();
-        return packing.isEmpty()
-                ? first
-                : assign(
-                        new AssignmentContext(inventory, situation, constraints, scores, packing),
-                        scores);
-    }
-
-    private static Assignment assign(AssignmentContext context, ScoreTables scores) {
-        var inventory = context.inventory;
+        var context = new AssignmentContext(inventory, situation, constraints, scores);
         var builder = context.builder;
         // With the default `placement-strategy`, utilization is ignored: nothing is sorted or
         // reserved.

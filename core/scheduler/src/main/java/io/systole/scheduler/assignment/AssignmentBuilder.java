@@ -218,6 +218,7 @@ final class AssignmentBuilder implements PromotionBuilder {
         if (role == Role.PROMOTED && hold instanceof Hold it && it.keepsRole())
             decideRole(resource, role);
         else if (nextRole(resource) == Role.STOPPED) decideRole(resource, Role.UNKNOWN);
+        initialScores.holds().role(resource).ifPresent(it -> decideRole(resource, it));
         // If the resource is the connection to a remote node, that node counts as connected.
         resource.remoteNode()
                 .ifPresent(remote ->

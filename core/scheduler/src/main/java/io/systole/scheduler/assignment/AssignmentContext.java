@@ -1,7 +1,6 @@
 package io.systole.scheduler.assignment;
 
 import io.systole.model.Role;
-import io.systole.scheduler.capacity.MemoryPacking;
 import io.systole.scheduler.colocation.ColocationScores;
 import io.systole.scheduler.colocation.DependentPreferences;
 import io.systole.scheduler.colocation.Influence;
@@ -22,7 +21,6 @@ import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.transfer.RunProgress;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Holds the state that the assigners of primitives, groups, clones and bundles share, and dispatches a resource to the right
@@ -57,11 +55,7 @@ final class AssignmentContext {
     private final BundleAssigner bundles;
 
     AssignmentContext(
-            Inventory inventory,
-            Situation situation,
-            Constraints constraints,
-            ScoreTables scores,
-            Map<MemoryPacking.Item, Node> packing) {
+            Inventory inventory, Situation situation, Constraints constraints, ScoreTables scores) {
         this.inventory = inventory;
         this.situation = situation;
         this.constraints = constraints;
@@ -70,7 +64,7 @@ final class AssignmentContext {
                         .anyMatch(it -> !situation.of(it).unfit().defects().isEmpty());
         this.builder = new AssignmentBuilder(inventory, situation, constraints, scores);
         this.rebalancing = new Rebalancing(inventory, situation, constraints);
-        this.memory = new MemoryPreference(this, scores.holds(), packing);
+        this.memory = new MemoryPreference(this, scores.holds());
         this.finishedHosts = RunProgress.finishedHosts(inventory);
         this.partners = constraints.partners(new Progress());
         this.preferenceOnlyMoves = new PreferenceOnlyMoves(this);

@@ -1,7 +1,6 @@
 package io.systole.scheduler.assignment;
 
 import io.systole.scheduler.capacity.Inseparables;
-import io.systole.scheduler.capacity.MemoryPacking;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.FixedPlacement;
@@ -9,11 +8,8 @@ import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.situation.MeasuredMemory;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,39 +20,20 @@ import java.util.function.Supplier;
 
 /// Steers arriving VMs to hosts on which they fit by their [MeasuredMemory]. It only chooses among the nodes that a resource may
 /// use, so it keeps nothing down. Memory that a VM frees in the same transition does not count: its migration may fail.
-///
-/// Resources choose in the order of placement. If one then does not fit, placement is repeated with a [#packing].
 final class MemoryPreference {
     private final AssignmentContext context;
     private final MeasuredMemory memory;
     private final Map<Node, Long> free;
 
-    /// What is free beside the fixed placements.
-    private final Map<Node, Long> initiallyFree;
-
-    /// The hosts that a packing has chosen, by leader. Their memory is taken beforehand.
-    private final Map<Primitive, Node> packed = new HashMap<>();
-
     private final Set<Primitive> counted = new HashSet<>();
 
-    /// The VMs that can't stay where they are.
-    private final List<MemoryPacking.Item> arrivals = new ArrayList<>();
-
-    private boolean isAnyOverfilling;
-
-    MemoryPreference(
-            AssignmentContext context, Holds holds, Map<MemoryPacking.Item, Node> packing) {
+    MemoryPreference(AssignmentContext context, Holds holds) {
         this.context = context;
         this.memory = context.situation.memory();
         this.free = memory.free();
         if (memory.counts())
             for (FixedPlacement it : holds.all())
                 if (!followsLater(it)) take(List.of(it.resource()), it.node());
-        this.initiallyFree = new LinkedHashMap<>(free);
-        packing.forEach((item, host) -> {
-            packed.put(item.leader(), host);
-            free.computeIfPresent(host, (_, left) -> left - item.size());
-        });
     }
 
     /// A VM that stays only for this plan, to give way to a recovery or to avoid an interruption, will still need memory beside its partner.
@@ -84,19 +61,7 @@ final class MemoryPreference {
                         .toList();
         if (vms.isEmpty()) return best;
         List<Node> hosts = choices.get();
-        Node reserved = packed.get(leader);
-        if (reserved != null && hosts.contains(reserved)) {
-            counted.addAll(vms);
-            return reserved;
-        }
         boolean canStay = present.stream().anyMatch(hosts::contains);
-        if (!canStay)
-            arrivals.add(
-                    new MemoryPacking.Item(
-                            leader,
-                            vms.stream().mapToLong(memory::size).sum(),
-                            hosts,
-                            /* canWait= */ !context.situation.isDownOrLosesNode(leader)));
         Node chosen = best;
         if (!fits(vms, best) && !(canStay && vms.stream().anyMatch(memory::mayOverfill)))
             chosen =
@@ -106,7 +71,6 @@ final class MemoryPreference {
                                     hosts.stream()
                                             .max(Comparator.comparingLong(it -> left(vms, it))))
                             .orElse(best);
-        isAnyOverfilling |= !canStay && !fits(vms, chosen);
         take(vms, chosen);
         return chosen;
     }
@@ -123,10 +87,5 @@ final class MemoryPreference {
     private void take(List<Primitive> vms, Node host) {
         counted.addAll(vms);
         free.computeIfPresent(host, (_, left) -> left - memory.need(vms, host));
-    }
-
-    /// Returns hosts for another attempt; none if all VMs have fitted.
-    Map<MemoryPacking.Item, Node> packing() {
-        return isAnyOverfilling ? MemoryPacking.of(arrivals, initiallyFree) : Map.of();
     }
 }

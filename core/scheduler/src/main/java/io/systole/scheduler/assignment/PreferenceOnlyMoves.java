@@ -8,7 +8,6 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.inventory.Utilization;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.placement.SkippedMove;
@@ -156,29 +155,13 @@ final class PreferenceOnlyMoves {
                 .flatMap(it -> context.constraints.withThis(it).stream());
     }
 
-    /// Returns a service that would have to leave the node if the resources `together` moved there: either because of a negative
-    /// colocation, or because they would take the service's room. The default placement strategy ignores room.
+    /// Returns a service that a negative colocation would force off the node if the resources `together` moved there.
     private Optional<Primitive> serviceDrivenAway(Set<Primitive> together, Node node) {
-        var rival =
-                colocationsWith(together)
-                        .filter(it -> it.score().isMinusInfinity())
-                        .flatMap(it -> it.dependent().primitives().stream())
-                        .filter(it -> wouldStay(it, node))
-                        .findFirst();
-        if (rival.isPresent() || !context.inventory.options().countsCapacity()) return rival;
-        Utilization free = builder.free(node);
-        for (Primitive member : together) free = free.minus(member.need());
-        // The resources that run on the node and are not placed yet must fit into the room that
-        // would be left. If they don't, the last one that `wouldStay` is returned.
-        Optional<Primitive> service = Optional.empty();
-        boolean allFit = true;
-        for (Primitive resident : situation.runningOn(node)) {
-            if (!builder.isUnassigned(resident) || resident.need().byName().isEmpty()) continue;
-            if (wouldStay(resident, node)) service = Optional.of(resident);
-            allFit &= free.suffices(resident.need());
-            free = free.minus(resident.need());
-        }
-        return allFit ? Optional.empty() : service;
+        return colocationsWith(together)
+                .filter(it -> it.score().isMinusInfinity())
+                .flatMap(it -> it.dependent().primitives().stream())
+                .filter(it -> wouldStay(it, node))
+                .findFirst();
     }
 
     /// Whether the service [must keep running][#mustKeepRunning] on this node, and its own scores let it stay there.

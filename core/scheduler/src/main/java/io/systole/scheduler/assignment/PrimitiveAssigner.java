@@ -99,24 +99,8 @@ final class PrimitiveAssigner {
         builder.changeScores(primitive, effect.scores());
         // `evict` leaves the resource without a node, whatever the mode.
         if (effect.unplaceable()) builder.evict(primitive);
-        if (mayBeIgnored && !hasNodeLeft(primitive, builder.scores(primitive), colocation))
+        if (mayBeIgnored && !builder.hasOpenNode(builder.scores(primitive)))
             builder.changeScores(primitive, before);
-    }
-
-    /// Whether the scores leave the resource a node. Under `continuity` an optional colocation must leave one with room.
-    private boolean hasNodeLeft(Primitive primitive, NodeScores scores, Colocation colocation) {
-        boolean needsRoom = countsRoom() && !colocation.score().isMandatory();
-        return needsRoom
-                ? scores.nodes().stream()
-                        .anyMatch(it ->
-                                builder.isOpen(it, scores) && fitsBesideResidents(primitive, it))
-                : builder.hasOpenNode(scores);
-    }
-
-    private boolean hasFreeNode(Primitive primitive, NodeScores scores) {
-        return scores.nodes().stream()
-                .anyMatch(it ->
-                        builder.isOpen(it, scores) && builder.free(it).suffices(primitive.need()));
     }
 
     private boolean countsRoom() {
@@ -124,25 +108,18 @@ final class PrimitiveAssigner {
                 && context.inventory.options().countsCapacity();
     }
 
-    /// Adds the preferences of the colocation's dependent to the scores of its primary, unless they would leave no fit node with room.
+    /// Adds the preferences of the colocation's dependent to the scores of its primary, unless they would leave no fit node.
     private void addPreferences(Primitive primitive, Colocation colocation) {
         if (!context.influence.affectsPrimary(colocation)) return;
         NodeScores before = builder.scores(primitive);
         NodeScores after =
                 context.preferences.addDependent(
                         colocation, primitive, before, Negative.KEEP, IfNoNodeLeft.ROLL_BACK);
-        boolean needsRoom = countsRoom() && !primitive.need().isEmpty();
-        // A dependent that must run with the primary gains nothing if the primary has no room.
-        Predicate<NodeScores> leavesRoom =
-                colocation.score().isMandatory()
-                        ? it -> hasFreeNode(primitive, it)
-                        : it -> hasNodeLeft(primitive, it, colocation);
-        boolean takesLastRoom = needsRoom && !leavesRoom.test(after) && leavesRoom.test(before);
         boolean takesLastFitHost =
                 context.hasUnfitHosts
                         && !hasFitHost(primitive, after)
                         && hasFitHost(primitive, before);
-        if (!takesLastRoom && !takesLastFitHost) builder.changeScores(primitive, after);
+        if (!takesLastFitHost) builder.changeScores(primitive, after);
     }
 
     private boolean hasFitHost(Primitive primitive, NodeScores scores) {

@@ -18,7 +18,6 @@ public final class UnreadyTargets {
                 List.of(
                         new IncompleteInstance(review.assignment(), review.needs()),
                         new LateDependency(review.analysis(), review.needs()),
-                        new OccupiedTarget(review),
                         new UnrecoveredInstance(review));
         var bans = new ArrayList<Holds.Ban>();
         for (PlannedAction action : review.analysis().plan().chosen()) {

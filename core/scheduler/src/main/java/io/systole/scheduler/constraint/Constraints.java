@@ -50,7 +50,6 @@ public final class Constraints {
 
     private final Situation situation;
     private @Nullable StorageTies storage;
-    private boolean hasSuppliedColocations;
 
     /// Reads the configured constraints, and those that node health and negative colocations imply.
     private Constraints(Situation situation) {
@@ -92,16 +91,6 @@ public final class Constraints {
         if (colocation.score().isMinusInfinity()) orderings.addAll(SeparationOrders.of(colocation));
     }
 
-    private void addSupplied(Colocation colocation) {
-        colocations.add(colocation);
-        hasSuppliedColocations = true;
-    }
-
-    /// Whether a missing colocation with storage was added.
-    public boolean hasSuppliedColocations() {
-        return hasSuppliedColocations;
-    }
-
     /// Reads the configured constraints, and adds those implied by node health, groups, containers and negative
     /// colocations.
     public static Constraints resolve(Inventory inventory, Situation situation) {
@@ -113,7 +102,7 @@ public final class Constraints {
         var constraints = new Constraints(situation);
         if (policy.has(Behavior.TIE_TO_STORAGE) && StorageTies.mayExistIn(inventory)) {
             var supplied = new ArrayList<Ordering>();
-            constraints.storage().supply(supplied::add, constraints::addSupplied);
+            constraints.storage().supply(supplied::add, constraints.colocations::add);
             // They come first, because a weaker ordering of the same actions would hide them.
             constraints.orderings.addAll(0, supplied);
         }

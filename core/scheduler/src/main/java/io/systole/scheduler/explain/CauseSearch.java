@@ -122,6 +122,26 @@ final class CauseSearch {
         return found;
     }
 
+    /// Whether a search has been made for room for the resource, in vain.
+    boolean lacksRoom(Primitive primitive, List<Cause> causes) {
+        boolean isHeld =
+                assignment
+                        .holds()
+                        .holdOf(primitive)
+                        .filter(it -> it.reason() instanceof HoldReason.LacksRoom)
+                        .isPresent();
+        return primitive.isUnique()
+                && Cause.reasons(causes).stream().noneMatch(Reason.NoCapacity.class::isInstance)
+                && situation.follows(Behavior.HOLD_WITHOUT_CONSENT)
+                && (isHeld
+                        || (assignment.node(primitive).isEmpty()
+                                && causes.stream()
+                                        .anyMatch(it ->
+                                                it.reason() instanceof Reason.NoRoom room
+                                                        && room.resource()
+                                                                .equals(primitive.plainName()))));
+    }
+
     /// Returns what the resource's change has to wait for: a VM or host that boots, or else fencings and running operations. A
     /// change that is stuck, or a resource that is not healthy afterwards or is busy itself, gets only the first kind.
     List<Cause> delays(Primitive primitive) {

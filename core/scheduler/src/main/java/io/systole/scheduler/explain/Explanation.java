@@ -19,6 +19,7 @@ import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.RoomProof;
 import io.systole.scheduler.placement.ScoreLine;
 import io.systole.scheduler.placement.UtilizationLine;
 import io.systole.scheduler.plan.ActionPlan;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,17 +53,21 @@ public final class Explanation {
 
     private final ImpactAnalysis analysis;
     private final List<ImpactAnalysis> rounds;
+    private final Function<Primitive, Optional<RoomProof>> roomProof;
     private @Nullable DecidedPlan decided;
     private @Nullable List<Reason.OldData> oldData;
 
     /// @param analysis the final plan, with its interruptions
     /// @param rounds the plans of all planning rounds of this decision, in order
     /// @param neverBegun supplies the actions that would wait for one another forever; called only when needed
+    /// @param roomProof looks for a proof that a resource can't get room
     public Explanation(
             Drift drift,
             ImpactAnalysis analysis,
             List<ImpactAnalysis> rounds,
-            Supplier<Set<PlannedAction>> neverBegun) {
+            Supplier<Set<PlannedAction>> neverBegun,
+            Function<Primitive, Optional<RoomProof>> roomProof) {
+        this.roomProof = roomProof;
         this.situation = analysis.situation();
         this.drift = drift;
         this.assignment = analysis.assignment();
@@ -161,6 +167,10 @@ public final class Explanation {
     private Why why(Primitive primitive) {
         var search = new CauseSearch(decided());
         var causes = new ArrayList<>(search.of(primitive));
+        if (search.lacksRoom(primitive, causes))
+            causes.add(
+                    new Reason.NoArrangement(primitive.plainName(), roomProof.apply(primitive))
+                            .asLeaf());
         // Add what the change has to wait for, such as a fencing.
         causes.addAll(search.delays(primitive));
         addChangedParameters(primitive, causes);

@@ -1,5 +1,6 @@
 package io.systole.scheduler.explain;
 
+import io.systole.scheduler.placement.DirectedMove;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Score;
@@ -113,7 +114,7 @@ final class NodeObstacles {
             if (ban.resource() == primitive
                     && ban.node() == node
                     && ban.reason() instanceof BanReason.Displaced(var purpose)
-                    && purpose.isDown())
+                    && purpose.fate() == DirectedMove.Fate.DOWN)
                 return decided.higherPriority(purpose.other(), primitive, node).stream()
                         .map(Reason::asLeaf)
                         .toList();

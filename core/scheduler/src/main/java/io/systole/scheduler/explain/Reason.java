@@ -7,6 +7,7 @@ import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import io.systole.scheduler.placement.RoomProof;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +77,11 @@ public sealed interface Reason {
     ///
     /// @param shortages empty if the resource alone would fit, but not together with all that must run with it
     record NoRoom(String resource, NodeName node, List<Shortage> shortages) implements Reason {}
+
+    /// No migration of others would make room for the resource.
+    ///
+    /// @param proof empty if the search has only found none
+    record NoArrangement(String resource, Optional<RoomProof> proof) implements Reason {}
 
     /// A placement strategy is set, and the node has no utilization attributes of these names.
     record NoCapacity(NodeName node, List<String> names) implements Reason {}

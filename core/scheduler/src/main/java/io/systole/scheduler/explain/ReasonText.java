@@ -51,6 +51,13 @@ final class ReasonText {
                             .formatted(name, node, Score.of(count), Score.of(most));
             case Reason.NoRoom it ->
                     it.node() + " has no room for " + it.resource() + shortages(it);
+            case Reason.NoArrangement(var name, var proof) ->
+                    proof.map(it ->
+                                    "no arrangement exists with room for %s: %s"
+                                            .formatted(name, it.describe()))
+                            .orElse(
+                                    "no arrangement with room for %s was found, though one may exist"
+                                            .formatted(name));
             case Reason.NoCapacity(var node, var names) ->
                     "%s declares no capacity for %s, so by placement-strategy it has no room"
                             .formatted(node, NameList.and(names));

@@ -1,5 +1,6 @@
 package io.systole.scheduler.hold;
 
+import java.util.Optional;
 import io.systole.cib.status.ForeignGuest;
 import io.systole.scheduler.ban.BannedStarts;
 import io.systole.scheduler.ban.PlacementBans;
@@ -101,8 +102,8 @@ public final class HoldPlanner {
         return found.addedTo(review.holds());
     }
 
-    /// Returns alternatives to the present holds, if some of them would keep a node from shutting down forever.
-    public List<Holds> releaseForShutdown(ImpactAnalysis analysis) {
+    /// Returns fewer holds, if some would keep a node from shutting down forever.
+    public Optional<Holds> releaseForShutdown(ImpactAnalysis analysis) {
         return new NodeShutdowns(situation).releaseStuck(analysis.assignment().holds(), analysis);
     }
 

@@ -33,7 +33,6 @@ final class InterruptionRules {
         var nodes = new AvailableNodes(review);
         return List.of(
                 new StopDuringShutdown(review),
-                new RoomByMigration(review, nodes),
                 new StopForLackOfRoom(review, nodes),
                 new StopWithoutConsent(review),
                 new StopBeforeArrival(review));

@@ -1,5 +1,6 @@
 package io.systole.scheduler.hold;
 
+import java.util.Optional;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -19,21 +20,15 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Releases the holds that would keep a node from shutting down forever.
 ///
 /// A shutdown still waits for whatever ends by itself: unfinished migrations and starts, the backoff after a failed migration,
 /// and probes that show where a resource runs.
 record NodeShutdowns(Situation situation) {
-    /// Returns two alternative sets of holds that release the stuck resources; empty if none is stuck. A resource is stuck if it
-    /// would stay on a node that shuts down, although there is nothing to wait for. Two VMs that would have to swap places are an
-    /// example.
-    ///
-    /// The first set bans the stuck resources from all nodes, so they stop, and a later transition starts them wherever
-    /// possible. The second bans them only from the nodes that shut down, so they may move at once. The caller plans with
-    /// both sets, and prefers the cheaper plan.
-    List<Holds> releaseStuck(Holds holds, ImpactAnalysis analysis) {
+    /// Returns the holds without those of the stuck resources; empty if none is stuck. A resource is stuck if it would stay on a node that
+    /// shuts down, although there is nothing to wait for. Two VMs that would have to swap places are an example.
+    Optional<Holds> releaseStuck(Holds holds, ImpactAnalysis analysis) {
         var stuck = new ArrayList<Primitive>();
         // Computed only when it is needed, because usually no node shuts down.
         Set<PlannedAction> possible = null;
@@ -51,21 +46,18 @@ record NodeShutdowns(Situation situation) {
                 if (isManaged(resource) && !canLeave(resource, node, analysis.plan(), possible))
                     stuck.add(resource);
         }
-        if (stuck.isEmpty()) return List.of();
+        if (stuck.isEmpty()) return Optional.empty();
         // What was held for their sake is held again only if that is still needed.
         var released = new ArrayList<>(stuck);
         for (Hold hold : holds.inPlace())
             if (hold.reason() instanceof HoldReason.NeededBy need && stuck.contains(need.user()))
                 released.add(hold.resource());
-        var everywhere = bansOnAllNodes(stuck);
-        var onLeavingNodes =
-                everywhere.stream()
-                        .filter(it ->
-                                situation.of(it.node()).shuttingDown()
-                                        || isOutlived(it.resource(), holds, stuck));
-        return Stream.of(everywhere, onLeavingNodes.toList())
-                .map(bans -> holds.without(released).withBans(bans))
-                .toList();
+        var bans = new ArrayList<Holds.Ban>();
+        for (Primitive resource : stuck)
+            for (Node node : situation.nodes())
+                if (situation.of(node).shuttingDown() || isOutlived(resource, holds, stuck))
+                    bans.add(new Holds.Ban(resource, node, new BanReason.Shutdown()));
+        return Optional.of(holds.without(released).withBans(bans));
     }
 
     /// Whether a dependant is held so that the resource's move would not restart it. A boot in a later transition does.
@@ -162,13 +154,5 @@ record NodeShutdowns(Situation situation) {
                 || activity.pending().isPresent()
                 || awaitsCheckOfChange
                 || isInBackoff;
-    }
-
-    private List<Holds.Ban> bansOnAllNodes(List<Primitive> resources) {
-        var bans = new ArrayList<Holds.Ban>();
-        for (Primitive resource : resources)
-            for (Node node : situation.nodes())
-                bans.add(new Holds.Ban(resource, node, new BanReason.Shutdown()));
-        return bans;
     }
 }

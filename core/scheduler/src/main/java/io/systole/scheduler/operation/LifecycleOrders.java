@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 /// the earlier action from being part of a live migration if the later one really happens. [OrderFlag] defines all flags.
 public final class LifecycleOrders {
     /// The flags of an order that applies only on the node whose capacity is concerned.
-    private static final OrderFlags CAPACITY = OrderFlags.of(OrderFlag.SAME_NODE_OR_TARGET);
+    static final OrderFlags CAPACITY = OrderFlags.of(OrderFlag.SAME_NODE_OR_TARGET);
 
     private final PlanDraft draft;
     private final FencingRequests fencingRequests;
@@ -60,6 +60,7 @@ public final class LifecycleOrders {
 
     private final boolean capacityMatters;
     private final Map<Node, Action> freedByNode = new HashMap<>();
+    private final StageOrders stages;
     private @Nullable CapacityLedger ledger;
 
     private LifecycleOrders(Planning planning) {
@@ -70,6 +71,7 @@ public final class LifecycleOrders {
         this.constraints = planning.constraints();
         this.movingInstances = new InstanceHandover(situation, assignment);
         this.capacityMatters = situation.countsCapacity();
+        this.stages = new StageOrders(draft, assignment);
     }
 
     /// Adds the orders of every top-level resource, in the order of the configuration.
@@ -157,18 +159,24 @@ public final class LifecycleOrders {
         // A restart in place frees nothing, but under `pacemaker` the others wait for it, too.
         if (!active.equals(assignment.node(resource).stream().toList())
                 || !situation.follows(Behavior.RESOLVE_STUCK_ACTIONS))
-            for (Node node : active)
+            for (Node node : active) {
                 draft.order(side(resource, STOP), capacityFreed(node), CAPACITY);
+                stages.addDeparture(resource, node);
+            }
         // What a migration has left behind takes room, too.
         if (situation.follows(Behavior.RESOLVE_STUCK_ACTIONS))
-            for (Node node : situation.of(resource).migrations().leftovers())
+            for (Node node : situation.of(resource).migrations().leftovers()) {
                 draft.order(side(resource, STOP), capacityFreed(node), CAPACITY);
+                stages.addLeftover(resource, node);
+            }
         // The initial nodes are all those that the placement has considered for the resource.
         for (Node node : assignment.initialNodes(resource)) {
             // Create the pseudo-action even where nothing arrives: Pacemaker numbers one for each
             // node.
             Action freed = capacityFreed(node);
-            if (node != target || fitsBesideLeavingVm(resource, node)) continue;
+            if (node != target
+                    || stages.addArrival(resource, node)
+                    || fitsBesideLeavingVm(resource, node)) continue;
             draft.order(freed, side(resource, START), CAPACITY);
             draft.order(freed, side(resource, MIGRATE_TO), CAPACITY);
         }

@@ -2,7 +2,6 @@ package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
 import io.systole.scheduler.capacity.CapacityLedger;
-import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.constraint.TicketEffect;
@@ -28,7 +27,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Finds the causes of an interruption that lie in the resource itself, such as a failure or a request. [OutageCauses] traces
 /// those that come through other resources.
@@ -43,7 +41,7 @@ final class DirectCauses {
     /// The resources that a lost ticket bans from all nodes.
     private final Set<Resource> banned = new HashSet<>();
 
-    /// The resources that are banned from a usable node, because a cheaper plan gives their place to another resource.
+    /// The resources whose place an arrangement gives to another.
     private final Set<Resource> displaced = new HashSet<>();
 
     /// The resources with a new agent, or with parameters that name another guest. That is the cause even if they move.
@@ -59,32 +57,12 @@ final class DirectCauses {
         for (TicketEffect effect : constraintIndex.all().ticketEffects())
             if (effect instanceof TicketEffect.Ban(var resource, _)) banned.add(resource);
         for (Holds.Ban ban : assignment.holds().bans())
-            if (ban.reason() instanceof BanReason.Displaced(var purpose)
-                    && (assignment.of(ban.node()).isUsable() || givesWay(ban, purpose)))
-                displaced.add(ban.resource());
+            if (ban.reason() instanceof BanReason.Displaced) displaced.add(ban.resource());
+        displaced.addAll(assignment.holds().displaced());
         for (Difference difference : drift.differences())
             if (difference instanceof Difference.AgentChanged
                     || difference instanceof Difference.Replaced)
                 replaced.add(difference.resource());
-    }
-
-    /// Whether a ban counts although its node is drained. It must be for a more important resource that is down, and that shares its storage
-    /// or promoted instance with the banned one.
-    private boolean givesWay(Holds.Ban ban, DirectedMove.Spares purpose) {
-        return situation.of(ban.node()).isDrained()
-                && purpose.isDown()
-                && purpose.other().top().priority() > ban.resource().top().priority()
-                && singlePrimaries(ban.resource())
-                        .anyMatch(singlePrimaries(purpose.other()).toList()::contains);
-    }
-
-    private Stream<Resource> singlePrimaries(Primitive resource) {
-        return constraints.thisWith(resource).stream()
-                .filter(it ->
-                        it.score().isInfinity()
-                                && (!(it.primary() instanceof Clone)
-                                        || it.primaryRole() == Role.PROMOTED))
-                .map(Colocation::primary);
     }
 
     /// Returns the cause to report if no direct cause is found, neither in the resource nor in its dependencies. It is also

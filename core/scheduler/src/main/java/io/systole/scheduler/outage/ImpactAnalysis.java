@@ -11,7 +11,9 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.UncertainVm;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.ScoreContribution;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.DeadlockDetector;
 import io.systole.scheduler.plan.MoveKind;
@@ -195,6 +197,19 @@ public final class ImpactAnalysis {
                 .filter(it -> it.is(Task.MIGRATE_TO))
                 .flatMap(it -> it.primitive().stream())
                 .toList();
+    }
+
+    /// Returns the VMs that migrate only because others take their room.
+    public List<Primitive> makingRoom() {
+        return migrating().stream().filter(this::makesRoom).toList();
+    }
+
+    private boolean makesRoom(Primitive vm) {
+        if (assignment().holds().of(vm).orElse(null) instanceof DirectedMove move)
+            return move.purpose() instanceof DirectedMove.MakesRoom;
+        return situation().of(vm).active().stream()
+                .flatMap(it -> assignment().scores(vm).contributions(it).stream())
+                .anyMatch(it -> it.cause() == ScoreContribution.Cause.CAPACITY);
     }
 
     public ActionPlan plan() {

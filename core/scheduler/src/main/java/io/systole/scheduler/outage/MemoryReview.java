@@ -1,5 +1,6 @@
 package io.systole.scheduler.outage;
 
+import java.util.stream.Stream;
 import io.systole.model.Task;
 import io.systole.scheduler.capacity.Inseparables;
 import io.systole.scheduler.hostfact.MemoryShortfall;
@@ -77,18 +78,6 @@ public final class MemoryReview {
         return List.copyOf(holds);
     }
 
-    /// Returns each of the [#holds] with a hold for another migration that can wait, up to `limit` pairs.
-    public List<List<Hold>> pairsOfHolds(int limit) {
-        return holds().stream()
-                .flatMap(hold ->
-                        analysis.migrating().stream()
-                                .filter(it -> it != hold.resource() && canWait(it))
-                                .map(it ->
-                                        List.of(hold, Hold.inPlace(it, situation, hold.reason()))))
-                .limit(limit)
-                .toList();
-    }
-
     private boolean canWait(Primitive vm) {
         NodeCondition source = situation.of(situation.currentNode(vm).orElseThrow());
         return !source.shuttingDown()
@@ -144,6 +133,11 @@ public final class MemoryReview {
                     .ifPresent(overfills::add);
         }
         return overfills;
+    }
+
+    /// Returns the ids of the VMs that arrive where they don't fit, if only until another has left.
+    public List<String> overfilling() {
+        return Stream.concat(holds().stream().map(it -> it.resource().id()), overfills().stream().flatMap(it -> it.vms().stream())).toList();
     }
 
     private Map<Node, Long> freeBeside(Predicate<Primitive> isCounted) {

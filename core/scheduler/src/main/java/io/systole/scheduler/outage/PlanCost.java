@@ -1,10 +1,12 @@
 package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
+import io.systole.model.Task;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.need.ServingInstances;
+import io.systole.scheduler.plan.PlanPaths;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -59,9 +61,15 @@ public final class PlanCost {
         }
     }
 
+    private static final Comparator<PlanCost> BY_EFFORT =
+            Comparator.comparingLong(PlanCost::waitingRecoveries)
+                    .thenComparingInt(it -> it.analysis.makingRoom().size())
+                    .thenComparingInt(it -> it.analysis.memory().overfills().size());
+
     /// Sorted by weight, the greatest first.
     private final Loss[] losses;
 
+    private final ImpactAnalysis analysis;
     private final Supplier<PlanFaults> faultCounter;
     private @Nullable PlanFaults faults;
 
@@ -78,10 +86,12 @@ public final class PlanCost {
             if (staysDown(it, analysis) && !stopped.contains(it))
                 found.add(lossOfDown(it, waiting.contains(it), analysis));
         this.losses = found.stream().sorted(Loss.BY_WEIGHT.reversed()).toArray(Loss[]::new);
+        this.analysis = analysis;
         this.faultCounter = faults;
     }
 
-    private PlanCost(Loss[] losses, Supplier<PlanFaults> faults) {
+    private PlanCost(Loss[] losses, ImpactAnalysis analysis, Supplier<PlanFaults> faults) {
+        this.analysis = analysis;
         this.losses = losses;
         this.faultCounter = faults;
     }
@@ -92,6 +102,7 @@ public final class PlanCost {
                 Arrays.stream(losses)
                         .filter(it -> !resources.contains(it.resource()))
                         .toArray(Loss[]::new),
+                analysis,
                 this::faults);
     }
 
@@ -220,15 +231,6 @@ public final class PlanCost {
         return Arrays.stream(losses).filter(Loss::isAvoidable).map(Loss::resource).toList();
     }
 
-    /// Returns those of the avoidable losses that weigh as much as the first.
-    public List<Primitive> greatestAvoidableLosses() {
-        var all = Arrays.stream(losses).filter(Loss::isAvoidable).toList();
-        return all.stream()
-                .takeWhile(it -> Loss.BY_WEIGHT.compare(it, all.getFirst()) == 0)
-                .map(Loss::resource)
-                .toList();
-    }
-
     /// Whether this plan is better than the other. With equal losses, the plan with fewer faults costs less.
     public boolean isLowerThan(PlanCost other) {
         int byLosses = Arrays.compare(losses, other.losses, Loss.BY_WEIGHT);
@@ -236,6 +238,27 @@ public final class PlanCost {
                 Arrays.compare(outweighingDrain(), other.outweighingDrain(), Loss.BY_WEIGHT) < 0;
         if (byLosses > 0 || faults().exceed(other.faults(), mayDelayDrain)) return false;
         return byLosses < 0 || other.faults().exceed(faults(), /* mayDelayDrain= */ false);
+    }
+
+    /// Like [#isLowerThan], but among equals the plan wins in which fewer recoveries wait for a migration, then the one with fewer
+    /// migrations for room, and then the one that exceeds the measured memory of fewer hosts. A drain rather waits than exceed that.
+    public boolean isLowerOrQuickerThan(PlanCost other) {
+        return isLowerThan(other)
+                || (analysis.memory().holds().size() < other.analysis.memory().holds().size()
+                        && isNoHigherThan(other, /* mayDelayShutdown= */ false))
+                || (Arrays.compare(losses, other.losses, Loss.BY_WEIGHT) == 0
+                        && !faults().exceed(other.faults(), /* mayDelayDrain= */ false)
+                        && BY_EFFORT.compare(this, other) < 0);
+    }
+
+    private long waitingRecoveries() {
+        var migrations = analysis.plan().chosen(it -> it.is(Task.MIGRATE_TO));
+        return new PlanPaths(analysis.plan())
+                .withSuccessors(migrations).stream()
+                        .filter(it -> it.performs(Task.START))
+                        .filter(it ->
+                                it.isOf(vm -> vm.isUnique() && !analysis.situation().isServing(vm)))
+                        .count();
     }
 
     /// Whether this plan has no greater losses and no more faults than the other, except that a drain may take longer.

@@ -20,9 +20,6 @@ public sealed interface BanReason {
     /// The resource must leave its host before that host is fenced, but `needed` starts on the node only after the fencing.
     record StartsAfterFencing(Primitive needed) implements BanReason {}
 
-    /// The resource must leave its host before that host is fenced, but `resident` frees the node only after the fencing.
-    record Occupied(Primitive resident) implements BanReason {}
-
     /// The resource needs its storage or a clone instance on the node, where that is down or awaits its recovery.
     record InstanceNotReady(Primitive instance) implements BanReason {}
 
@@ -43,12 +40,6 @@ public sealed interface BanReason {
     /// The resource is stopped so that its host can shut down.
     record Shutdown() implements BanReason {}
 
-    /// The resource waits for something that is down, and another resource needs the room.
-    record CannotStart() implements BanReason {}
-
-    /// The node has no room for the resource, so the instance that the resource must run with should be promoted elsewhere.
-    record NoRoom() implements BanReason {}
-
     /// A migration to the node has failed, and another target has waited longer for its turn.
     record TriedLast() implements BanReason {}
 
@@ -62,7 +53,6 @@ public sealed interface BanReason {
             case NeededElsewhere it -> Optional.of(it.held());
             case MemberMissing it -> Optional.of(it.member());
             case StartsAfterFencing it -> Optional.of(it.needed());
-            case Occupied it -> Optional.of(it.resident());
             case InstanceNotReady it -> Optional.of(it.instance());
             case Unfit _,
                     DiskOutdated _,
@@ -70,8 +60,6 @@ public sealed interface BanReason {
                     AwaitsStorage _,
                     Shutdown _,
                     Displaced _,
-                    CannotStart _,
-                    NoRoom _,
                     TriedLast _ ->
                     Optional.empty();
         };
@@ -85,14 +73,11 @@ public sealed interface BanReason {
             case MemberMissing _ -> "it needs " + other + ", which can't run there";
             case StartsAfterFencing _ ->
                     "it needs " + other + ", which starts there only after the fencing";
-            case Occupied _ -> other + " leaves that node only after the fencing";
             case InstanceNotReady _ -> "it needs " + other + ", which is not ready there";
             case Unfit it -> it.defect();
             case DiskOutdated it -> it.disk().describe();
             case StaleCopy it -> it.replication().describe();
             case AwaitsStorage it -> it.outage().describe();
-            case NoRoom _ -> "that node has no room for it";
-            case CannotStart _ -> "it can't start yet, and another resource needs the room";
             case TriedLast _ -> "migrating it there has failed, and another node is tried first";
             case Displaced it -> it.purpose().describe();
             case Shutdown _ -> "no other node is ready for it, and a shutdown can't wait";

@@ -25,17 +25,27 @@ public record DirectedMove(Primitive resource, Node node, Purpose purpose)
     /// The resource returns to where it ran before `systole shutdown`.
     public record Returns() implements Purpose {}
 
-    /// The resource is placed as part of an alternative plan that should cost less. The node may be the one where it already
-    /// runs.
+    /// The resource is placed as part of an [Arrangement]. The node may be the one where it already runs.
     ///
-    /// @param other  the resource that suffers the greatest loss in the best plan without these directed moves
-    /// @param isDown whether that plan has no node for `other`
-    public record Spares(Primitive other, boolean isDown) implements Purpose {
+    /// @param other the resource that gains most
+    /// @param fate  what would happen to it without the arrangement
+    public record Spares(Primitive other, Fate fate) implements Purpose {
         String describe() {
-            return "another placement would "
-                    + (isDown
-                            ? "leave " + other.plainName() + " down"
-                            : "interrupt " + other.plainName());
+            return "another placement would " + fate.phrase.formatted(other.plainName());
+        }
+    }
+
+    public enum Fate {
+        DOWN("leave %s down"),
+        INTERRUPTED("interrupt %s"),
+        DETAINED("keep %s from leaving its host"),
+        OVERFILLING("bring %s to a host that lacks the memory"),
+        CROWDING("move more VMs to make room for %s");
+
+        private final String phrase;
+
+        Fate(String phrase) {
+            this.phrase = phrase;
         }
     }
 

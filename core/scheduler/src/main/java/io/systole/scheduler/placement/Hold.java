@@ -90,7 +90,6 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
             case HoldReason.Plain.RETRY -> "migrating it has just failed, and will be retried";
             case HoldReason.Plain.AWAITS_OTHER_MIGRATION ->
                     "no other node can take it before an unfinished migration has ended";
-            case HoldReason.Plain.ROOM_TAKEN -> "it would be stopped for lack of room";
         };
     }
 

@@ -83,9 +83,7 @@ public sealed interface HoldReason {
         /// Its migration has failed, and it waits until a target may be tried again.
         RETRY,
         /// Its node shuts down, and no other can take it while resources are held for another VM's unfinished migration.
-        AWAITS_OTHER_MIGRATION,
-        /// Other resources would take the capacity of its node, so that it would be stopped.
-        ROOM_TAKEN
+        AWAITS_OTHER_MIGRATION
     }
 
     /// Returns the other resource for whose sake the resource is held, if the reason names one.

@@ -1,5 +1,6 @@
 package io.systole.scheduler.placement;
 
+import io.systole.model.Role;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -11,12 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /// The restrictions that placement must obey in one plan: resources that are held where they run or directed to a node, and nodes
 /// that resources must avoid. Immutable: the scheduler plans in rounds, and each round gets a new instance.
 public final class Holds {
-    public static final Holds NONE = new Holds(Map.of(), Set.of());
+    public static final Holds NONE = new Holds(Map.of(), Set.of(), Arrangement.NONE);
 
     /// A node that a resource must avoid for now.
     public record Ban(Primitive resource, Node node, BanReason reason) {}
@@ -24,7 +24,14 @@ public final class Holds {
     private final Map<Primitive, FixedPlacement> fixedPlacements;
     private final Set<Ban> bans;
 
-    private Holds(Map<Primitive, FixedPlacement> fixedPlacements, Set<Ban> bans) {
+    /// The arrangement from which these holds have grown.
+    private final Arrangement arrangement;
+
+    private Holds(
+            Map<Primitive, FixedPlacement> fixedPlacements,
+            Set<Ban> bans,
+            Arrangement arrangement) {
+        this.arrangement = arrangement;
         this.fixedPlacements = Collections.unmodifiableMap(fixedPlacements);
         this.bans = Collections.unmodifiableSet(bans);
     }
@@ -42,7 +49,27 @@ public final class Holds {
                     && move.node() == ban.node()
                     && !(ban.reason() instanceof BanReason.MemberMissing))
                 all.remove(ban.resource());
-        return new Holds(all, allBans);
+        return new Holds(all, allBans, arrangement);
+    }
+
+    public Holds with(Arrangement wanted) {
+        return new Holds(fixedPlacements, bans, wanted).with(wanted.moves(), wanted.bans());
+    }
+
+    /// Returns the resources that give way in the arrangement.
+    public List<Primitive> displaced() {
+        return arrangement.displaced();
+    }
+
+    /// Returns the role that the arrangement gives to an instance, unless a hold has replaced its move.
+    public Optional<Role> role(Primitive instance) {
+        return Optional.ofNullable(arrangement.roles().get(instance))
+                .filter(_ -> isDirected(instance));
+    }
+
+    /// Returns when the resource leaves and arrives, if the arrangement moves it.
+    public Optional<Arrangement.Stages> stages(Primitive resource) {
+        return Optional.ofNullable(arrangement.stages().get(resource));
     }
 
     public Holds with(Collection<? extends FixedPlacement> more) {
@@ -65,13 +92,7 @@ public final class Holds {
     public Holds without(Collection<Primitive> resources) {
         var left = new LinkedHashMap<>(fixedPlacements);
         left.keySet().removeAll(resources);
-        return new Holds(left, bans);
-    }
-
-    public Holds withoutBans(Predicate<Ban> isLifted) {
-        var left = new LinkedHashSet<>(bans);
-        left.removeIf(isLifted);
-        return new Holds(fixedPlacements, left);
+        return new Holds(left, bans, arrangement);
     }
 
     /// Returns the holds and directed moves, in the order in which they were added.

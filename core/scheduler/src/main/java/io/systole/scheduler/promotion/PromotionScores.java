@@ -34,6 +34,14 @@ public record PromotionScores(Situation situation, Placements placements) {
         }
     }
 
+    /// Whether the agent of an anonymous instance has set a score above 0 on the node.
+    public static boolean isPositive(Primitive instance, Node node) {
+        return node.attribute(PREFIX + instance.baseId())
+                .flatMap(Score::parse)
+                .filter(it -> it.points() > 0)
+                .isPresent();
+    }
+
     /// Returns the instance's promotion score on the node, which for a group is the sum over its members; empty if no
     /// attribute has one, or the instance may not run on the node.
     Optional<Score> of(Resource instance, Node node) {

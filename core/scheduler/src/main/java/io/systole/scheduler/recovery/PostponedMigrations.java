@@ -78,22 +78,6 @@ public final class PostponedMigrations {
                 .toList();
     }
 
-    /// Returns holds that postpone all voluntary migrations, so that a VM that is down and has no node can get the room on their
-    /// targets. Empty if there is no such VM.
-    ///
-    /// @param losses the resources that the plan interrupts or leaves down, the greatest loss first
-    public Optional<List<Hold>> forRoom(List<Primitive> losses) {
-        return losses.stream()
-                .filter(it -> analysis.assignment().node(it).isEmpty() && !migrating.isEmpty())
-                // For a resource that could run on, the holds would never end.
-                .filter(situation::isDownOrLosesNode)
-                .findFirst()
-                .map(down ->
-                        holds(
-                                withQueued(),
-                                _ -> Optional.of(new UrgentWork.Recovery(down.baseId()))));
-    }
-
     /// Returns holds for the migrations that can't begin in this transition, if the start of a resource that is down is left out with them.
     ///
     /// @param feasible the part of the plan that can begin

@@ -12,7 +12,6 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.situation.Situation;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +24,6 @@ public final class AvailableNodes {
     private final RunningResources running;
     private final CapacityLedger ledger;
     private final Map<Primitive, Node> reserved = new LinkedHashMap<>();
-    private final Set<Primitive> relocated = new HashSet<>();
     private final Map<Node, Utilization> roomCache = new HashMap<>();
 
     public AvailableNodes(PlanReview review) {
@@ -72,22 +70,6 @@ public final class AvailableNodes {
         roomCache.clear();
     }
 
-    /// Counts the resource's utilization on this node only.
-    public void relocate(Primitive resource, Node node) {
-        reserve(resource, node);
-        relocated.add(resource);
-    }
-
-    /// No longer counts the resource's utilization where it runs.
-    public void release(Primitive resource) {
-        relocated.add(resource);
-        roomCache.clear();
-    }
-
-    public boolean isRelocated(Primitive resource) {
-        return relocated.contains(resource) && reserved.containsKey(resource);
-    }
-
     public boolean hasRoom(Primitive resource, Node node) {
         return !situation.countsCapacity() || room(node).suffices(resource.need());
     }
@@ -99,7 +81,6 @@ public final class AvailableNodes {
 
     private Set<Primitive> claims(Node node) {
         Set<Primitive> claims = ledger.duringPlan(node);
-        claims.removeAll(relocated);
         for (var it : reserved.entrySet()) if (it.getValue() == node) claims.add(it.getKey());
         return claims;
     }

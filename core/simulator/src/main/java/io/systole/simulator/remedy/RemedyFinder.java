@@ -261,6 +261,7 @@ final class RemedyFinder {
             // These reasons have no remedy of their own.
             case Reason.NoNodeForIt _,
                     Reason.CapacityWritten _,
+                    Reason.NoArrangement _,
                     Reason.ActiveOnBothEnds _,
                     Reason.NeedsFencing _,
                     Reason.Confined _,

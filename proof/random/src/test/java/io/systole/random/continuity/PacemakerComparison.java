@@ -118,6 +118,7 @@ record PacemakerComparison(
                             () -> needsRestartElsewhere(resource, stock))
                     .unless(Exemption.DEPENDENCY_DOWN, () -> !isStop && needsException(resource))
                     .unless(Exemption.HANDOVER, () -> startsAfterHandover(loss))
+                    .unless(Exemption.PROBES_FIRST, () -> startsAfterItsProbes(loss))
                     .orElse(() ->
                             breaches.accept(
                                     new Breach(
@@ -146,14 +147,22 @@ record PacemakerComparison(
                                 && !(it.top() instanceof Clone));
     }
 
-    /// The room is that of an instance which stays until another one has started, and the next plan starts the resource. No
-    /// migration delays that plan.
+    /// The room is that of an instance which stays until another one has started, and the next plan starts the resource.
     private boolean startsAfterHandover(Loss loss) {
         boolean handsOver =
                 facts.primitives().stream()
                         .anyMatch(it -> facts.isHealthy(it) && isInstanceStarted(it));
+        return handsOver && startsInNextPlan(loss);
+    }
+
+    /// No host has said yet whether it runs, so others give way only in the next plan.
+    private boolean startsAfterItsProbes(Loss loss) {
+        return facts.of(loss.resource()).knownOn().isEmpty() && startsInNextPlan(loss);
+    }
+
+    /// No migration may delay that plan.
+    private boolean startsInNextPlan(Loss loss) {
         if (loss.harm().isStop()
-                || !handsOver
                 || facts.primitives().stream()
                         .anyMatch(it -> !changes.all(it, Task.MIGRATE_TO).isEmpty())) return false;
         var next = Scheduler.schedule(Simulation.after(schedule), now, Policy.CONTINUITY);

@@ -61,7 +61,17 @@ final class StockPlan {
                 && PlanVerifier.violations(facts.situation(), facts.constraints(), schedule.graph())
                         .isEmpty()
                 && !checks.endsBadly()
-                && facts.primitives().stream().noneMatch(this::isMishandled);
+                && facts.primitives().stream().noneMatch(this::isMishandled)
+                && facts.primitives().stream().noneMatch(this::givesWayByStopThatHangs);
+    }
+
+    /// Its storage is away, and the plan takes its room for good.
+    private boolean givesWayByStopThatHangs(Primitive resource) {
+        return resource.isUnique()
+                && facts.isHealthy(resource)
+                && facts.situation().storageOutage(resource).isPresent()
+                && isStoppedOnStayingHost(resource)
+                && !includes(resource, Task.START);
     }
 
     /// Whether it stops or demotes what a blocked or unmanaged resource needs, on a host that stays. `continuity` never does.

@@ -64,7 +64,9 @@ public enum Exemption {
     /// Pacemaker's graph does what `continuity` must not: it fails the plan check, or takes storage from an unmanaged resource.
     UNSAFE_ALTERNATIVE("reference/continuity.md#comparison-with-pacemakers-placement"),
     /// The room is that of an instance which stops only once another has started. The next plan uses it.
-    HANDOVER("reference/continuity.md#only-the-instances-in-use-count");
+    HANDOVER("reference/continuity.md#only-the-instances-in-use-count"),
+    /// The resource may be running already, as after a clean-up. If its probes don't find it, the next plan starts it.
+    PROBES_FIRST("reference/continuity.md#when-there-is-not-room-for-all");
 
     private final String anchor;
 

@@ -46,6 +46,8 @@ class NarrowExemptionsTest {
                     NONE       | without COUNT_MEASURED_MEMORY    | partner-is-recovered-where-both-fit | overfills
                     NONE       | without COUNT_MEASURED_MEMORY    | vm-leaves-one-that-it-excludes-for-a-host-with-memory | overfills
                     NONE       | misread vm10 priority 0          | role-moves-for-a-more-important-vm | left down
+                    NONE       | misread vm62 priority 0          | shutdown-stops-a-vm-without-storage-while-storage-is-away | NEVER_WORSE
+                    NONE       | misread vm18 priority 0          | cleaned-up-vm-takes-its-storage-from-a-drained-host | left down
                     NONE       | without RECOVER_BEFORE_MIGRATING | start-waits-for-an-optional-dependency | s longer than in an idle cluster
                     NONE       | without RECOVER_BEFORE_MIGRATING | recovery-comes-first-although-one-copy-is-behind | s longer than in an idle cluster
                     """)
