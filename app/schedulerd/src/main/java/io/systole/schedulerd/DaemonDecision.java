@@ -2,8 +2,8 @@ package io.systole.schedulerd;
 
 import io.systole.control.cluster.report.SchedulerNotice;
 import io.systole.pacemaker.archive.InputSeries;
-import io.systole.scheduler.observe.UnconfirmedFailureState;
-import io.systole.scheduler.outage.HeldResource;
+import io.systole.scheduler.placement.observe.UnconfirmedFailureState;
+import io.systole.scheduler.result.outage.HeldResource;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

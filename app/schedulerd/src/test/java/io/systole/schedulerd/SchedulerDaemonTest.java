@@ -14,7 +14,7 @@ import io.systole.control.cluster.edit.NodeWriteLog;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.wire.HeaderLayout;
 import io.systole.scheduler.LiveScheduler;
-import io.systole.scheduler.verification.PlanViolation;
+import io.systole.scheduler.order.verification.PlanViolation;
 import java.io.BufferedInputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.systole.scheduler;
 
 import io.systole.cib.Cib;
 import io.systole.model.Policy;
-import io.systole.scheduler.drift.UnfencingDigests;
-import io.systole.scheduler.inventory.Inventory;
-import io.systole.scheduler.status.InterpretedStatus;
+import io.systole.scheduler.facts.drift.UnfencingDigests;
+import io.systole.scheduler.facts.inventory.Inventory;
+import io.systole.scheduler.facts.status.InterpretedStatus;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -40,7 +40,7 @@ class BehaviorTableTest {
         var missing = new ArrayList<String>();
         for (Path source : sources()) {
             Path relative = SOURCES.relativize(source);
-            String name = relative.getNameCount() == 1 ? "top" : "`" + relative.getName(0) + "`";
+            String name = relative.getNameCount() == 1 ? "top" : "`" + relative.getName(1) + "`";
             for (String behavior : behaviorsIn(source))
                 if (!table.getOrDefault(behavior, "").contains(name))
                     missing.add(behavior + " in " + name);

@@ -1,13 +1,13 @@
 package io.systole.scheduler;
 
-import io.systole.scheduler.constraint.Constraints;
-import io.systole.scheduler.inventory.Inventory;
-import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.placement.Assignment;
-import io.systole.scheduler.placement.ScoreLine;
-import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.facts.constraint.Constraints;
+import io.systole.scheduler.facts.inventory.Inventory;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.placement.decision.Assignment;
+import io.systole.scheduler.placement.decision.ScoreLine;
+import io.systole.scheduler.facts.situation.Situation;
 import java.util.LinkedHashMap;
 import java.util.List;
 

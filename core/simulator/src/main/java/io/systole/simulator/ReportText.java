@@ -1,8 +1,8 @@
 package io.systole.simulator;
 
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.observe.Observation;
-import io.systole.scheduler.observe.ObservedCluster;
+import io.systole.scheduler.placement.observe.Observation;
+import io.systole.scheduler.placement.observe.ObservedCluster;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -5,7 +5,7 @@ import io.systole.model.OperationKey;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.placement.observe.Observation;
 import io.systole.simulator.RunOutcome.Line;
 import io.systole.simulator.RunOutcome.Outcome;
 import io.systole.transition.MigrationLimit;

@@ -4,7 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.placement.observe.Observation;
 import io.systole.simulator.SimulationRequest.Depth;
 import io.systole.simulator.SimulationRequest.EffectiveTime;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.systole.simulator;
 
 import io.systole.model.NodeName;
-import io.systole.scheduler.observe.FailureSummary;
-import io.systole.scheduler.observe.NodeStatus;
-import io.systole.scheduler.observe.ObservedCluster;
-import io.systole.scheduler.observe.ResourceStatus;
-import io.systole.scheduler.observe.VisibleAttributes;
+import io.systole.scheduler.placement.observe.FailureSummary;
+import io.systole.scheduler.placement.observe.NodeStatus;
+import io.systole.scheduler.placement.observe.ObservedCluster;
+import io.systole.scheduler.placement.observe.ResourceStatus;
+import io.systole.scheduler.placement.observe.VisibleAttributes;
 import java.util.List;
 import java.util.stream.Collectors;
 

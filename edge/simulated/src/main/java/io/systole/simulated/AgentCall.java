@@ -8,7 +8,7 @@ import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
-import io.systole.scheduler.service.ServiceWait;
+import io.systole.scheduler.facts.service.ServiceWait;
 import io.systole.transition.Step;
 import java.time.Duration;
 import java.util.Optional;

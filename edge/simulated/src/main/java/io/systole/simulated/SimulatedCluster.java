@@ -28,7 +28,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.observe.ConfiguredResources;
+import io.systole.scheduler.placement.observe.ConfiguredResources;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

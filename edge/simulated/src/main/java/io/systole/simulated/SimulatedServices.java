@@ -13,7 +13,7 @@ import io.systole.model.GuestCapability;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-import io.systole.scheduler.service.ServiceWait;
+import io.systole.scheduler.facts.service.ServiceWait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -14,7 +14,7 @@ import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.scheduler.LiveScheduler;
 import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.placement.observe.PrimitiveState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;

@@ -25,7 +25,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.scheduler.LiveScheduler;
-import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.placement.observe.PrimitiveState;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

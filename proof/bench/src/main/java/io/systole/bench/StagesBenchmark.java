@@ -3,7 +3,7 @@ package io.systole.bench;
 import io.systole.cib.Cib;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.placement.observe.Observation;
 import io.systole.simulator.SimulationReport;
 import io.systole.simulator.SimulationRequest.Depth;
 import io.systole.transition.TransitionGraph;

@@ -7,7 +7,7 @@ import io.systole.control.cluster.report.ReportAttributes;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.placement.observe.PrimitiveState;
 import java.time.Instant;
 import java.util.ArrayList;
 

@@ -6,7 +6,7 @@ import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.request.balance.BalancePlan;
-import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.result.explain.Outcome;
 import io.systole.simulator.SimulationRequest.Depth;
 import io.systole.simulator.remedy.Advisor;
 import java.io.IOException;

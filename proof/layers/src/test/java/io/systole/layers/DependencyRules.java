@@ -86,7 +86,7 @@ record DependencyRules(String root) {
                                                 packageOf("scheduler", it))))
                 .should()
                 .dependOnClassesThat()
-                .haveNameMatching(".*\\.scheduler\\.plan\\.(PlanDraft|Action|Relation)")
+                .haveNameMatching(".*\\.scheduler\\.(actions\\.)?plan\\.(PlanDraft|Action|Relation)")
                 .because("later packages use the finished plan, not its draft")
                 .allowEmptyShould(true);
     }
@@ -240,13 +240,18 @@ record DependencyRules(String root) {
     }
 
     /// The package of a class within its module; a dot for the front package. Subpackages count as their parent
-    /// (`scheduler.operation.clone` is still `operation`), except in the groups of `control`.
+    /// (`cib.xml.reader` is still `xml`), except in the groups of `control` and `scheduler`.
     private String packageOf(String module, JavaClass it) {
         String front = root + "." + module;
         String name = it.getPackageName();
         if (name.equals(front)) return ".";
         if (!name.startsWith(front + ".")) return "";
         String below = name.substring(front.length() + 1);
+        if (module.equals("scheduler")) {
+            String[] names = below.split("\\.", -1);
+            if (!Tables.SCHEDULER_GROUPS.names().contains(names[0])) return names[0];
+            return names.length == 1 ? "." : names[1];
+        }
         int dot = below.indexOf('.');
         if (module.equals("control")) {
             // A group has no class of its own, apart from its description.

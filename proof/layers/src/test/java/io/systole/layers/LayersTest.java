@@ -1,5 +1,6 @@
 package io.systole.layers;
 
+import java.util.TreeSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -77,6 +78,24 @@ class LayersTest {
                         "in table %s, row %s".formatted(table.heading(), row.name()));
             }
         }
+    }
+
+    @Test
+    void thePackagesOfTheSchedulerLieInTheirGroups() {
+        String front = "io.systole.scheduler.";
+        var expected = new TreeSet<String>();
+        var inOrder = new ArrayList<String>();
+        for (Table.Row group : Tables.SCHEDULER_GROUPS.rows()) {
+            inOrder.addAll(group.mayUse());
+            group.mayUse().forEach(it -> expected.add(front + group.name() + "." + it));
+        }
+        inOrder.add(".");
+        assertEquals(inOrder, Tables.SCHEDULER.names());
+        var found = new TreeSet<String>();
+        for (var it : CLASSES)
+            if (it.getPackageName().startsWith(front) && !it.getName().endsWith(".package-info"))
+                found.add(it.getPackageName());
+        assertEquals(expected, found);
     }
 
     /// As a row uses only rows above it, this keeps each group from using a later one.

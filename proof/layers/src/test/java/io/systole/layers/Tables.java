@@ -33,7 +33,7 @@ final class Tables {
     static final List<String> CORE =
             List.of("model", "cib", "transition", "scheduler", "simulator", "control");
 
-    /// The packages of the scheduler.
+    /// The packages of the scheduler, without the names of their [groups][#SCHEDULER_GROUPS].
     static final Table SCHEDULER =
             Table.of(
                     "scheduler",
@@ -49,36 +49,48 @@ final class Tables {
                     status       | inventory transfer migrationhistory hostfact service alarm situation storage
                     drift        | inventory migrationhistory situation
                     constraint   | inventory situation storage
-                    verification | inventory transfer migrationhistory hostfact situation constraint
-                    placement    | inventory transfer migrationhistory situation storage hostfact
-                    need         | inventory migrationhistory situation constraint placement storage alarm
+                    decision     | inventory transfer migrationhistory situation storage hostfact
+                    need         | inventory migrationhistory situation constraint decision storage alarm
                     observe      | inventory transfer migrationhistory hostfact service alarm situation drift storage constraint need
-                    preference   | inventory transfer migrationhistory situation constraint placement
-                    capacity     | inventory migrationhistory situation placement constraint
-                    colocation   | inventory constraint placement
-                    promotion    | inventory situation constraint placement colocation
-                    assignment   | inventory transfer migrationhistory hostfact situation constraint placement capacity colocation promotion
+                    preference   | inventory transfer migrationhistory situation constraint decision
+                    capacity     | inventory migrationhistory situation decision constraint
+                    colocation   | inventory constraint decision
+                    promotion    | inventory situation constraint decision colocation
+                    assignment   | inventory transfer migrationhistory hostfact situation constraint decision capacity colocation promotion
                     plan         | inventory
-                    planning     | inventory situation drift constraint placement plan
-                    probe        | inventory transfer migrationhistory situation placement plan planning
-                    migration    | inventory migrationhistory service situation drift placement plan probe
-                    recurring    | inventory migrationhistory alarm situation drift placement plan planning
-                    notification | inventory situation placement plan planning
-                    operation    | inventory migrationhistory situation drift constraint placement plan planning migration recurring notification capacity
-                    remote       | inventory situation placement plan planning
-                    fencing      | inventory migrationhistory situation placement plan planning notification
-                    dependency   | inventory situation drift constraint placement need plan planning
-                    precedence   | inventory situation constraint placement need plan planning migrationhistory hostfact
-                    ordering     | inventory situation constraint placement need plan planning notification precedence
-                    graph        | inventory transfer migrationhistory situation placement plan
-                    outage       | inventory transfer migrationhistory hostfact situation drift constraint placement need plan capacity
-                    replanning   | capacity inventory migrationhistory hostfact situation constraint placement need outage
-                    recovery     | inventory transfer migrationhistory service situation constraint placement need plan precedence outage replanning storage hostfact
-                    ban          | inventory transfer migrationhistory hostfact situation constraint placement need plan outage replanning
-                    hold         | inventory transfer migrationhistory situation constraint placement need plan outage replanning ban storage
-                    arrangement  | inventory situation constraint placement need capacity promotion plan outage replanning
-                    explain      | inventory transfer migrationhistory hostfact service alarm situation drift observe constraint placement plan outage recovery storage need
+                    planning     | inventory situation drift constraint decision plan
+                    probe        | inventory transfer migrationhistory situation decision plan planning
+                    migration    | inventory migrationhistory service situation drift decision plan probe
+                    recurring    | inventory migrationhistory alarm situation drift decision plan planning
+                    notification | inventory situation decision plan planning
+                    operation    | inventory migrationhistory situation drift constraint decision plan planning migration recurring notification capacity
+                    remote       | inventory situation decision plan planning
+                    fencing      | inventory migrationhistory situation decision plan planning notification
+                    dependency   | inventory situation drift constraint decision need plan planning
+                    precedence   | inventory situation constraint decision need plan planning migrationhistory hostfact
+                    ordering     | inventory situation constraint decision need plan planning notification precedence
+                    graph        | inventory transfer migrationhistory situation decision plan
+                    verification | inventory transfer migrationhistory hostfact situation constraint
+                    outage       | inventory transfer migrationhistory hostfact situation drift constraint decision need plan capacity
+                    replanning   | capacity inventory migrationhistory hostfact situation constraint decision need outage
+                    recovery     | inventory transfer migrationhistory service situation constraint decision need plan precedence outage replanning storage hostfact
+                    ban          | inventory transfer migrationhistory hostfact situation constraint decision need plan outage replanning
+                    hold         | inventory transfer migrationhistory situation constraint decision need plan outage replanning ban storage
+                    arrangement  | inventory situation constraint decision need capacity promotion plan outage replanning
+                    explain      | inventory transfer migrationhistory hostfact service alarm situation drift observe constraint decision plan outage recovery storage need
                     .            | *
+                    """);
+
+    /// The groups of the scheduler, each with its packages in the order of their rows.
+    static final Table SCHEDULER_GROUPS =
+            Table.of(
+                    "groups of the scheduler",
+                    """
+                    facts     | inventory transfer migrationhistory hostfact service storage alarm situation status drift constraint
+                    placement | decision need observe preference capacity colocation promotion assignment
+                    actions   | plan planning probe migration recurring notification operation remote fencing
+                    order     | dependency precedence ordering graph verification
+                    result    | outage replanning recovery ban hold arrangement explain
                     """);
 
     /// The groups of packages in `control`. Each uses only those before it.
@@ -266,7 +278,7 @@ final class Tables {
 
     /// Packages of the scheduler that use the finished plan, and must not use its draft.
     static final List<String> PACKAGES_THAT_USE_THE_FINISHED_PLAN =
-            List.of("graph", "outage", "replanning", "ban", "hold", "candidate", "explain");
+            List.of("graph", "outage", "replanning", "ban", "hold", "arrangement", "explain");
 
     /// All tables in which a row uses only rows above it.
     static List<Table> ordered() {

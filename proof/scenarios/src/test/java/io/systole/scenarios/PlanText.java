@@ -2,7 +2,7 @@ package io.systole.scenarios;
 
 import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.explain.ResourceChange;
+import io.systole.scheduler.result.explain.ResourceChange;
 import io.systole.transition.MigrationLimit;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;

@@ -2,9 +2,9 @@ package io.systole.cli.render;
 
 import io.systole.control.assessment.risk.AuditReport;
 import io.systole.control.assessment.risk.Finding;
-import io.systole.scheduler.hostfact.MemoryShortfall;
-import io.systole.scheduler.outage.HeldResource;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.facts.hostfact.MemoryShortfall;
+import io.systole.scheduler.result.outage.HeldResource;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.EventImpact;

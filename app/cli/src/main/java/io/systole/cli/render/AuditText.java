@@ -9,7 +9,7 @@ import io.systole.control.text.output.Columns;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.hostfact.MemoryShortfall;
+import io.systole.scheduler.facts.hostfact.MemoryShortfall;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.EventImpact;

@@ -2,9 +2,9 @@ package io.systole.cli.render;
 
 import io.systole.control.text.format.ImpactText;
 import io.systole.model.NodeName;
-import io.systole.scheduler.outage.HeldResource;
-import io.systole.scheduler.outage.ImpactReport;
-import io.systole.scheduler.outage.ResourceImpact;
+import io.systole.scheduler.result.outage.HeldResource;
+import io.systole.scheduler.result.outage.ImpactReport;
+import io.systole.scheduler.result.outage.ResourceImpact;
 import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Fix;
 import java.util.LinkedHashMap;

@@ -6,7 +6,7 @@ import io.systole.control.past.review.InterruptionOrigin;
 import io.systole.control.past.review.PastInterruption;
 import io.systole.control.past.review.Review;
 import io.systole.model.NodeName;
-import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.result.explain.Cause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.systole.cli.simulate;
 
 import io.systole.model.NodeName;
-import io.systole.scheduler.migrationhistory.UncertainVm;
+import io.systole.scheduler.facts.migrationhistory.UncertainVm;
 import io.systole.simulator.SimulationReport;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.systole.cli.simulate;
 
 import io.systole.cli.command.Failure;
 import io.systole.model.SpellingSuggestion;
-import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.placement.observe.Observation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -12,7 +12,7 @@ import io.systole.control.text.format.ImpactText;
 import io.systole.control.text.format.WhyText;
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
-import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.result.outage.ImpactReport;
 import io.systole.simulator.ReportText;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;

@@ -13,7 +13,7 @@ import io.systole.http.json.Json;
 import io.systole.http.json.JsonReader;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.result.explain.Reason;
 import io.systole.simulator.Modification;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;

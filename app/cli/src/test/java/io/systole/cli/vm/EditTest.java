@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.model.NodeName;
-import io.systole.scheduler.storage.StorageUse;
+import io.systole.scheduler.facts.storage.StorageUse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

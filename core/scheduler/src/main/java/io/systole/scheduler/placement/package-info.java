@@ -1,6 +1,4 @@
-/// Types for placement: node scores with their contributions, decisions so far, and the final assignment.
-///
-/// Other packages calculate the scores and choose the nodes.
+/// The node and the role of each resource.
 @NullMarked
 package io.systole.scheduler.placement;
 

@@ -2,8 +2,8 @@ package io.systole.simulator.audit;
 
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.explain.Cause;
-import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.result.explain.Cause;
+import io.systole.scheduler.result.explain.Reason;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Goal;

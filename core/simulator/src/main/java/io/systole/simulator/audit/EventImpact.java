@@ -2,11 +2,11 @@ package io.systole.simulator.audit;
 
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.explain.Cause;
-import io.systole.scheduler.explain.Explanation;
-import io.systole.scheduler.hostfact.MemoryShortfall;
-import io.systole.scheduler.outage.HeldResource;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.result.explain.Cause;
+import io.systole.scheduler.result.explain.Explanation;
+import io.systole.scheduler.facts.hostfact.MemoryShortfall;
+import io.systole.scheduler.result.outage.HeldResource;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import io.systole.simulator.TransitionForecast;
 import io.systole.simulator.remedy.Goal;
 import java.util.ArrayList;

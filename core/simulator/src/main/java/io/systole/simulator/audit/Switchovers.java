@@ -8,7 +8,7 @@ import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Score;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import io.systole.simulator.Simulation;
 import java.util.Optional;
 

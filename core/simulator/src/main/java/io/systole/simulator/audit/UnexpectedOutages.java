@@ -3,11 +3,11 @@ package io.systole.simulator.audit;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
-import io.systole.scheduler.explain.ConstraintEffects;
-import io.systole.scheduler.explain.Explanation;
-import io.systole.scheduler.explain.Reason;
-import io.systole.scheduler.explain.ResourceChange;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.result.explain.ConstraintEffects;
+import io.systole.scheduler.result.explain.Explanation;
+import io.systole.scheduler.result.explain.Reason;
+import io.systole.scheduler.result.explain.ResourceChange;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import java.util.Collection;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.systole.simulator.remedy;
 
-import io.systole.scheduler.outage.HeldResource;
-import io.systole.scheduler.outage.ImpactReport;
-import io.systole.scheduler.outage.ResourceImpact;
+import io.systole.scheduler.result.outage.HeldResource;
+import io.systole.scheduler.result.outage.ImpactReport;
+import io.systole.scheduler.result.outage.ResourceImpact;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

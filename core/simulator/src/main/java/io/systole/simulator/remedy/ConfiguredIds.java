@@ -12,7 +12,7 @@ import io.systole.cib.document.Element;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.observe.ConfiguredResources;
+import io.systole.scheduler.placement.observe.ConfiguredResources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.systole.simulator.remedy;
 
 import io.systole.model.NameList;
-import io.systole.scheduler.explain.Outcome;
-import io.systole.scheduler.explain.ResourceChange;
+import io.systole.scheduler.result.explain.Outcome;
+import io.systole.scheduler.result.explain.ResourceChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.systole.simulator.remedy;
 
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.result.explain.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,11 +2,11 @@ package io.systole.simulator.remedy;
 
 import io.systole.model.NodeName;
 import io.systole.model.Role;
-import io.systole.scheduler.explain.Cause;
-import io.systole.scheduler.explain.Explanation;
-import io.systole.scheduler.explain.Outcome;
-import io.systole.scheduler.explain.Reason;
-import io.systole.scheduler.explain.WhyNot;
+import io.systole.scheduler.result.explain.Cause;
+import io.systole.scheduler.result.explain.Explanation;
+import io.systole.scheduler.result.explain.Outcome;
+import io.systole.scheduler.result.explain.Reason;
+import io.systole.scheduler.result.explain.WhyNot;
 import java.util.List;
 import java.util.Optional;
 

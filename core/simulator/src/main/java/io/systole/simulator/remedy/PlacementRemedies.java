@@ -5,10 +5,10 @@ import static io.systole.simulator.remedy.RemedyFinder.when;
 
 import io.systole.model.NodeName;
 import io.systole.model.Score;
-import io.systole.scheduler.explain.Explanation;
-import io.systole.scheduler.explain.NodeRating;
-import io.systole.scheduler.explain.Outcome;
-import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.result.explain.Explanation;
+import io.systole.scheduler.result.explain.NodeRating;
+import io.systole.scheduler.result.explain.Outcome;
+import io.systole.scheduler.result.explain.Reason;
 import io.systole.simulator.remedy.Remedy.Harm;
 import java.util.ArrayList;
 import java.util.Comparator;

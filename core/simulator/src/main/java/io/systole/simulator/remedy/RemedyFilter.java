@@ -2,8 +2,8 @@ package io.systole.simulator.remedy;
 
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.explain.Explanation;
-import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.result.explain.Explanation;
+import io.systole.scheduler.result.explain.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

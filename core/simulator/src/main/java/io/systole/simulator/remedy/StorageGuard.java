@@ -2,7 +2,7 @@ package io.systole.simulator.remedy;
 
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.storage.StorageUse;
+import io.systole.scheduler.facts.storage.StorageUse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import io.systole.simulator.RunOutcome;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationRequest;

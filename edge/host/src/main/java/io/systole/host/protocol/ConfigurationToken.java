@@ -1,7 +1,7 @@
 package io.systole.host.protocol;
 
 import io.systole.cib.document.Element;
-import io.systole.scheduler.service.ServiceHealth;
+import io.systole.scheduler.facts.service.ServiceHealth;
 import org.jspecify.annotations.Nullable;
 
 /// Computes a hash of the CIB's configuration, without utilization, and of the meta-attributes only with the service checks.

@@ -15,7 +15,7 @@ import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
-import io.systole.scheduler.service.ServiceWait;
+import io.systole.scheduler.facts.service.ServiceWait;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

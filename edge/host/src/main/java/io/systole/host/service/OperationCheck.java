@@ -13,7 +13,7 @@ import io.systole.host.check.ServiceProber;
 import io.systole.host.files.FileErrors;
 import io.systole.pacemaker.tools.HostSlowness;
 import io.systole.pacemaker.tools.ToolException;
-import io.systole.scheduler.service.ServiceWait;
+import io.systole.scheduler.facts.service.ServiceWait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

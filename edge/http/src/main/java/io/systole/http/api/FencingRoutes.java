@@ -14,7 +14,7 @@ import io.systole.http.api.ApiResponse.Data;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.model.NodeName;
-import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.placement.observe.Observation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

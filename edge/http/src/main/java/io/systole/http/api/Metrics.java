@@ -9,7 +9,7 @@ import io.systole.control.cluster.load.HostLoad;
 import io.systole.control.past.trace.Downtime;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.http.feed.EventCounts;
-import io.systole.scheduler.hostfact.StrayGuest;
+import io.systole.scheduler.facts.hostfact.StrayGuest;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;

@@ -14,7 +14,7 @@ import io.systole.control.text.preview.RefusalText;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import java.lang.System.Logger.Level;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import io.systole.model.Task;
 import io.systole.random.promise.Promise;
 import io.systole.random.promise.Tally;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.transition.TransitionRun;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -9,9 +9,9 @@ import io.systole.random.promise.Promise;
 import io.systole.random.promise.Tally;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Clone;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.simulator.Simulation;
 import java.time.Instant;
 import java.util.Arrays;
@@ -112,7 +112,7 @@ record PacemakerComparison(
                             Exemption.UNSAFE_ALTERNATIVE,
                             () ->
                                     (isTradeOff ? !stock.isPossible() : stock.usesUnfitHost())
-                                            || stock.takesFromUnmanaged())
+                                            || stock.takesFromUnmanaged() || followsVmToMemory(loss, stock))
                     .unless(
                             Exemption.SHUTDOWN_WITHOUT_ROOM,
                             () -> needsRestartElsewhere(resource, stock))
@@ -124,6 +124,15 @@ record PacemakerComparison(
                                     new Breach(
                                             Promise.NEVER_WORSE, resource.id(), describe(loss))));
         }
+    }
+
+    /// A service follows a VM by a finite score, and Pacemaker sends that VM to a host which lacks its measured memory.
+    private boolean followsVmToMemory(Loss loss, StockPlan stock) {
+        return loss.harm() == Harm.SERVICE_RESTARTS
+                && facts.constraints().thisWith(loss.resource().top()).stream()
+                        .filter(it -> !it.score().isMandatory())
+                        .flatMap(it -> it.primary().primitives().stream())
+                        .anyMatch(stock::lacksMeasuredMemory);
     }
 
     /// The comparison is with a CIB that has all constraints with storage. Without them Pacemaker moves this storage, too.

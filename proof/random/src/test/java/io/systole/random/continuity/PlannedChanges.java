@@ -1,8 +1,8 @@
 package io.systole.random.continuity;
 
 import io.systole.model.Task;
-import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionGraph.Synapse;

@@ -1,15 +1,15 @@
 package io.systole.random.continuity;
 
 import io.systole.model.Task;
-import io.systole.scheduler.constraint.Ordering;
-import io.systole.scheduler.constraint.Ordering.Event;
-import io.systole.scheduler.constraint.Ordering.Force;
-import io.systole.scheduler.inventory.Bundle;
-import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.Group;
-import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.facts.constraint.Ordering;
+import io.systole.scheduler.facts.constraint.Ordering.Event;
+import io.systole.scheduler.facts.constraint.Ordering.Force;
+import io.systole.scheduler.facts.inventory.Bundle;
+import io.systole.scheduler.facts.inventory.Clone;
+import io.systole.scheduler.facts.inventory.Group;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.systole.random.continuity;
 
-import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.facts.inventory.Node;
 import java.util.List;
 
 /// What a plan does to a running resource.

@@ -4,14 +4,14 @@ import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.constraint.Colocation;
-import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.Group;
-import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.MigrationState;
-import io.systole.scheduler.need.ReplicationFinder;
-import io.systole.scheduler.verification.PlanVerifier;
+import io.systole.scheduler.facts.constraint.Colocation;
+import io.systole.scheduler.facts.inventory.Clone;
+import io.systole.scheduler.facts.inventory.Group;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.migrationhistory.MigrationState;
+import io.systole.scheduler.placement.need.ReplicationFinder;
+import io.systole.scheduler.order.verification.PlanVerifier;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionRun;
 import java.util.ArrayList;
@@ -108,6 +108,15 @@ final class StockPlan {
                 .filter(it -> facts.isHealthy(it) && facts.of(it).active().contains(node))
                 .anyMatch(
                         it -> stepsOf(it, down).anyMatch(step -> PlannedChanges.isOn(step, node)));
+    }
+
+    boolean lacksMeasuredMemory(Primitive vm) {
+        var memory = facts.situation().memory();
+        return memory.free().entrySet().stream()
+                .filter(it -> it.getValue() < memory.need(List.of(vm), it.getKey()))
+                .anyMatch(host ->
+                        Stream.concat(stepsOf(vm, Task.START), stepsOf(vm, Task.MIGRATE_FROM))
+                                .anyMatch(it -> PlannedChanges.isOn(it, host.getKey())));
     }
 
     /// Pacemaker does not know that a migration to such a host would fail.

@@ -15,7 +15,7 @@ import io.systole.control.guest.migration.Hypervisor.Guest;
 import io.systole.control.guest.replication.CopyExchange;
 import io.systole.control.guest.replication.DefinitionHelper;
 import io.systole.model.NodeName;
-import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.result.explain.Outcome;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
 import java.io.IOException;

@@ -57,6 +57,8 @@ public enum Exemption {
     KEEPS_FAILING("reference/continuity.md#requests-end"),
     /// The resource, or what it needs, has failed. That may block it, or ban it from a host.
     OWN_FAILURE("reference/continuity.md#what-is-still-interrupted"),
+    /// The hosts that are left lack the resource's agent.
+    NO_AGENT("reference/continuity.md#what-is-still-interrupted"),
     /// A stop has failed, and its host is not fenced.
     FAILED_STOP("reference/continuity.md#what-a-running-resource-needs-stays"),
     /// A dependency is down or disconnected, or its service does not answer yet.

@@ -20,7 +20,7 @@ import io.systole.control.request.change.ShutDownCluster;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-import io.systole.scheduler.observe.RunningMigration;
+import io.systole.scheduler.placement.observe.RunningMigration;
 import io.systole.simulated.SimulatedCluster;
 import io.systole.simulated.SimulatedHost;
 import java.time.Instant;

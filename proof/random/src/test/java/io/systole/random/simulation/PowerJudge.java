@@ -177,6 +177,9 @@ final class PowerJudge {
                                                     isRequestedAway(resource, host)
                                                             || health.unclean.contains(host)))
                     .unless(
+                            Exemption.NO_AGENT,
+                            () -> isLeftWithoutHost(it, (resource, host) -> isRequestedAway(resource, host) || health.unclean.contains(host) || health.withoutAgent.contains(new Health.Place(resource, host))))
+                    .unless(
                             Exemption.OWN_FAILURE,
                             () -> layout.withNeeded(it).stream().anyMatch(this::hasFailed))
                     .unless(

@@ -8,7 +8,7 @@ import io.systole.control.cluster.load.ClusterLoad;
 import io.systole.control.cluster.load.LoadLimits;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
-import io.systole.scheduler.hostfact.MemoryShortfall;
+import io.systole.scheduler.facts.hostfact.MemoryShortfall;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.remedy.Fix;
 import java.util.List;

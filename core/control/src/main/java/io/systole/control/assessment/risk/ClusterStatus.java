@@ -19,7 +19,7 @@ import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.guest.migration.VmFindings;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.hostfact.StrayGuest;
+import io.systole.scheduler.facts.hostfact.StrayGuest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

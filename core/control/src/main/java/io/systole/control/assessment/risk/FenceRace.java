@@ -4,7 +4,7 @@ import io.systole.control.cluster.view.FenceDevices;
 import io.systole.model.Interval;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
-import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.placement.observe.Observation;
 import io.systole.simulator.remedy.Remedy;
 import io.systole.simulator.remedy.RemedyFactory;
 import java.time.Duration;

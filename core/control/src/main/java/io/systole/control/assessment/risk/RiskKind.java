@@ -9,7 +9,7 @@ import static io.systole.control.assessment.risk.RiskKind.Origin.STATE;
 
 import io.systole.cib.Problem;
 import io.systole.model.Policy;
-import io.systole.scheduler.hostfact.StrayGuest;
+import io.systole.scheduler.facts.hostfact.StrayGuest;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;

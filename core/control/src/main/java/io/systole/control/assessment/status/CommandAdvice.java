@@ -7,7 +7,7 @@ import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
-import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.result.explain.Cause;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Goal;

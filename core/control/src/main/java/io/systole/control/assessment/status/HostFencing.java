@@ -9,7 +9,7 @@ import io.systole.control.cluster.report.Reported;
 import io.systole.control.cluster.view.FenceDevices;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
-import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.placement.observe.PrimitiveState;
 import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.model.LenientParser;
 import io.systole.model.MemoryAttributes;
 import io.systole.model.NodeName;
-import io.systole.scheduler.observe.ObservedMemory;
+import io.systole.scheduler.placement.observe.ObservedMemory;
 import java.util.List;
 import java.util.OptionalLong;
 

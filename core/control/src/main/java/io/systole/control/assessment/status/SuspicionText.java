@@ -5,7 +5,7 @@ import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NameList;
-import io.systole.scheduler.hostfact.SuspectedHost;
+import io.systole.scheduler.facts.hostfact.SuspectedHost;
 import java.util.List;
 import java.util.Optional;
 

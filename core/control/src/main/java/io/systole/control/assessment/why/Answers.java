@@ -1,9 +1,9 @@
 package io.systole.control.assessment.why;
 
 import io.systole.control.cluster.view.OperatorReasonText;
-import io.systole.scheduler.explain.NodeChoice;
-import io.systole.scheduler.explain.Why;
-import io.systole.scheduler.explain.WhyNot;
+import io.systole.scheduler.result.explain.NodeChoice;
+import io.systole.scheduler.result.explain.Why;
+import io.systole.scheduler.result.explain.WhyNot;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.AdvisedImpact;
 import java.util.List;

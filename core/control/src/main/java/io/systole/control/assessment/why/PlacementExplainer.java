@@ -4,7 +4,7 @@ import io.systole.control.cluster.view.OperatorReasonText;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.result.explain.Why;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Goal;

@@ -4,7 +4,7 @@ import io.systole.control.cluster.report.LoadReport;
 import io.systole.control.cluster.report.LoadReport.Amount;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
-import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.placement.observe.PrimitiveState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.systole.control.cluster.report;
 import io.systole.cib.status.HostFact;
 import io.systole.model.ForeignText;
 import io.systole.model.NodeName;
-import io.systole.scheduler.hostfact.MemoryShortfall;
+import io.systole.scheduler.facts.hostfact.MemoryShortfall;
 import java.util.Optional;
 
 /// A problem that a precheck has found for migrating a VM to a host, such as a missing disk or bridge.

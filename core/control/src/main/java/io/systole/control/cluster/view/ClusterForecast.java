@@ -1,7 +1,7 @@
 package io.systole.control.cluster.view;
 
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.outage.HeldResource;
+import io.systole.scheduler.result.outage.HeldResource;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import java.time.Instant;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.systole.control.cluster.view;
 
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.model.NodeName;
-import io.systole.scheduler.migrationhistory.UncertainVm;
-import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.facts.migrationhistory.UncertainVm;
+import io.systole.scheduler.placement.observe.PrimitiveState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.placement.observe.PrimitiveState;
 import io.systole.simulator.TransitionForecast;
 import io.systole.transition.Step;
 import java.util.HashSet;

@@ -13,7 +13,7 @@ import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import io.systole.transition.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,13 +1,13 @@
 package io.systole.control.cluster.workflow;
 
-import static io.systole.scheduler.explain.Reason.NodeState.MAINTENANCE;
-import static io.systole.scheduler.explain.Reason.NodeState.STANDBY;
+import static io.systole.scheduler.result.explain.Reason.NodeState.MAINTENANCE;
+import static io.systole.scheduler.result.explain.Reason.NodeState.STANDBY;
 
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.explain.Cause;
-import io.systole.scheduler.explain.Reason;
-import io.systole.scheduler.explain.ScorePart;
+import io.systole.scheduler.result.explain.Cause;
+import io.systole.scheduler.result.explain.Reason;
+import io.systole.scheduler.result.explain.ScorePart;
 import java.util.List;
 
 /// The obstacles that end a requested move, because they last until an administrator acts or a configured time has passed.

@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.edit.TemporaryRule;
 import io.systole.control.cluster.view.Snapshot;
-import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.placement.observe.PrimitiveState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

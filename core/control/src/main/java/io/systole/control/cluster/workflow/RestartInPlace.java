@@ -8,7 +8,7 @@ import io.systole.control.cluster.edit.ResourceSettings;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.InstanceName;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

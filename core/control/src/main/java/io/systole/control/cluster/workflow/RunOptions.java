@@ -8,7 +8,7 @@ import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.InstanceName;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

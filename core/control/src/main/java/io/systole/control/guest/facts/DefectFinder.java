@@ -7,7 +7,7 @@ import io.systole.control.guest.migration.Hypervisor.Guest;
 import io.systole.control.guest.migration.PrecheckPolicy;
 import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.model.NodeName;
-import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.placement.observe.PrimitiveState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

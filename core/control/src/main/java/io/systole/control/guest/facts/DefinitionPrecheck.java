@@ -9,7 +9,7 @@ import io.systole.control.guest.definition.HostUse;
 import io.systole.control.guest.definition.ParseResult;
 import io.systole.control.guest.migration.Hypervisor.Guest;
 import io.systole.control.guest.migration.PrecheckResult;
-import io.systole.scheduler.hostfact.StartBans;
+import io.systole.scheduler.facts.hostfact.StartBans;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

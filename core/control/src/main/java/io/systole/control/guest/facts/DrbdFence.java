@@ -5,7 +5,7 @@ import io.systole.cib.status.DrbdReport;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
-import io.systole.scheduler.storage.Replication;
+import io.systole.scheduler.facts.storage.Replication;
 import java.util.Collection;
 import java.util.Optional;
 

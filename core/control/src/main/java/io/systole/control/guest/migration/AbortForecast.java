@@ -10,7 +10,7 @@ import io.systole.cib.status.TransitionKey;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.model.ExitCode;
 import io.systole.model.Task;
-import io.systole.scheduler.migrationhistory.HiddenOperation;
+import io.systole.scheduler.facts.migrationhistory.HiddenOperation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.systole.control.guest.migration;
 
 import io.systole.cib.status.MigrationReport;
-import io.systole.scheduler.storage.Replication;
-import io.systole.scheduler.transfer.UrgentWork;
+import io.systole.scheduler.facts.storage.Replication;
+import io.systole.scheduler.facts.transfer.UrgentWork;
 import java.time.Duration;
 import java.util.Locale;
 

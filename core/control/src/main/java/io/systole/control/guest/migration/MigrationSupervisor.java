@@ -10,7 +10,7 @@ import io.systole.control.cluster.report.MigrationProgress;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.GuestCapability;
 import io.systole.model.NodeName;
-import io.systole.scheduler.transfer.UrgentWork;
+import io.systole.scheduler.facts.transfer.UrgentWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.systole.control.guest.definition.HostUse;
 import io.systole.control.guest.definition.PathLocation;
 import io.systole.control.guest.definition.StateCopy;
 import io.systole.model.NodeName;
-import io.systole.scheduler.storage.StoragePaths;
+import io.systole.scheduler.facts.storage.StoragePaths;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

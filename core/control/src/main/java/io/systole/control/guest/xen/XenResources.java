@@ -8,7 +8,7 @@ import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.observe.ResourceStatus;
+import io.systole.scheduler.placement.observe.ResourceStatus;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package io.systole.control.past.comparison;
 import static java.util.stream.Collectors.joining;
 
 import io.systole.control.past.comparison.ComparedAction.Kind;
-import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.result.explain.Why;
 import java.util.List;
 
 /// Renders a [PlanComparison] as text for the operator.

@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.model.NodeName;
 import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.result.explain.Explanation;
 import io.systole.transition.Step;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.systole.control.past.comparison;
 
-import io.systole.scheduler.explain.Explanation;
-import io.systole.scheduler.explain.NodeChange;
+import io.systole.scheduler.result.explain.Explanation;
+import io.systole.scheduler.result.explain.NodeChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.systole.control.past.comparison;
 
-import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.result.explain.Why;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -6,7 +6,7 @@ import io.systole.control.cluster.view.OperatorReasonText;
 import io.systole.control.cluster.workflow.TemporaryEntries;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.result.explain.Why;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.systole.control.cluster.workflow.CheckSettings;
 import io.systole.control.cluster.workflow.FailedCheckNotes;
 import io.systole.control.past.trace.Downtime;
 import io.systole.model.LenientParser;
-import io.systole.scheduler.service.ServiceWait;
+import io.systole.scheduler.facts.service.ServiceWait;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

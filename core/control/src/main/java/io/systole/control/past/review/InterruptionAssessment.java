@@ -1,7 +1,7 @@
 package io.systole.control.past.review;
 
 import io.systole.model.NodeName;
-import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.result.explain.Cause;
 import java.util.List;
 
 /// The cause of a past interruption, and whether `continuity` would have avoided it.

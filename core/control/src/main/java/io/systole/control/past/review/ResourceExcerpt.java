@@ -5,7 +5,7 @@ import io.systole.cib.xml.CibReader;
 import io.systole.model.InstanceName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.placement.observe.PrimitiveState;
 import java.time.Instant;
 import java.util.List;
 

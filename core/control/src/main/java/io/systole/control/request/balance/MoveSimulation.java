@@ -8,7 +8,7 @@ import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.result.outage.ImpactReport;
 import io.systole.simulator.Simulation;
 import java.util.Map;
 

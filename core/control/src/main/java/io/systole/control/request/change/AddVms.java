@@ -14,7 +14,7 @@ import io.systole.model.LenientParser;
 import io.systole.model.NameList;
 import io.systole.model.ParameterDigest;
 import io.systole.model.Policy;
-import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.placement.observe.Observation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.control.cluster.report.VmFinding;
 import io.systole.model.Behavior;
-import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.result.outage.ImpactReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -10,7 +10,7 @@ import io.systole.control.cluster.workflow.ForcedMigrations;
 import io.systole.control.request.change.RequestRefusal.HostNeeded;
 import io.systole.model.Behavior;
 import io.systole.model.NodeName;
-import io.systole.scheduler.storage.Replication;
+import io.systole.scheduler.facts.storage.Replication;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.systole.control.request.change;
 
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.control.cluster.view.HostState;
-import io.systole.scheduler.migrationhistory.UncertainVm;
+import io.systole.scheduler.facts.migrationhistory.UncertainVm;
 import java.util.Optional;
 
 /// The progress of a [Request]: under way, done, blocked, or done except that an emptied host must stay on.

@@ -9,7 +9,7 @@ import io.systole.control.cluster.view.OperatorReasonText;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
-import io.systole.scheduler.explain.WhyNot;
+import io.systole.scheduler.result.explain.WhyNot;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.Advisor;
 import java.util.LinkedHashMap;

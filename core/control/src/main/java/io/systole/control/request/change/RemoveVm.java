@@ -13,7 +13,7 @@ import io.systole.control.cluster.edit.TargetRole;
 import io.systole.control.cluster.view.ClusterView;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
-import io.systole.scheduler.explain.ResourceChange;
+import io.systole.scheduler.result.explain.ResourceChange;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

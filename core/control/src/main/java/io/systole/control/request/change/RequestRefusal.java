@@ -4,7 +4,7 @@ import io.systole.control.assessment.why.Answers;
 import io.systole.control.cluster.quorum.ShutdownSafety;
 import io.systole.control.cluster.view.HostState;
 import io.systole.model.NodeName;
-import io.systole.scheduler.storage.Replication;
+import io.systole.scheduler.facts.storage.Replication;
 import java.util.Map;
 import java.util.Optional;
 

@@ -6,9 +6,9 @@ import io.systole.control.cluster.workflow.Restart;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.outage.ImpactReport;
-import io.systole.scheduler.outage.ResourceImpact;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.result.outage.ImpactReport;
+import io.systole.scheduler.result.outage.ResourceImpact;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import java.util.List;
 import java.util.Optional;
 

@@ -12,7 +12,7 @@ import io.systole.control.cluster.workflow.LiveReturn;
 import io.systole.control.cluster.workflow.MaintenanceRun;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.migrationhistory.UncertainVm;
+import io.systole.scheduler.facts.migrationhistory.UncertainVm;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -16,7 +16,7 @@ import io.systole.control.request.change.RequestRefusal;
 import io.systole.control.request.change.UndrainHosts;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

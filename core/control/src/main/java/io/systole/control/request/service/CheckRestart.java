@@ -10,7 +10,7 @@ import io.systole.control.request.change.ChangePlan;
 import io.systole.control.request.change.GuestLosses;
 import io.systole.control.request.change.RestartResource;
 import io.systole.model.InstanceName;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import java.util.Optional;
 
 /// The restart of a VM whose check fails. It uses the plan of `systole restart`. Because it is unattended, a warning also prevents it.

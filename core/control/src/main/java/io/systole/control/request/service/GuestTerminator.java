@@ -8,7 +8,7 @@ import io.systole.control.cluster.workflow.HardStop;
 import io.systole.control.cluster.workflow.Restart;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
-import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.placement.observe.Observation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -8,7 +8,7 @@ import io.systole.control.cluster.view.HostState;
 import io.systole.control.cluster.workflow.MaintenanceRun;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
-import io.systole.scheduler.migrationhistory.UncertainVm;
+import io.systole.scheduler.facts.migrationhistory.UncertainVm;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

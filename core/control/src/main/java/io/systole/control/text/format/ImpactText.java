@@ -1,11 +1,11 @@
 package io.systole.control.text.format;
 
 import io.systole.model.InstanceName;
-import io.systole.scheduler.migrationhistory.UncertainVm;
-import io.systole.scheduler.outage.HeldResource;
-import io.systole.scheduler.outage.ImpactReport;
-import io.systole.scheduler.outage.InterruptionCause;
-import io.systole.scheduler.outage.ResourceImpact;
+import io.systole.scheduler.facts.migrationhistory.UncertainVm;
+import io.systole.scheduler.result.outage.HeldResource;
+import io.systole.scheduler.result.outage.ImpactReport;
+import io.systole.scheduler.result.outage.InterruptionCause;
+import io.systole.scheduler.result.outage.ResourceImpact;
 import io.systole.simulator.remedy.AdvisedImpact;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -18,7 +18,7 @@ import io.systole.control.request.change.VmRequest;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.explain.ResourceChange;
+import io.systole.scheduler.result.explain.ResourceChange;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;

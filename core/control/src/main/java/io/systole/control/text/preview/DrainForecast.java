@@ -16,7 +16,7 @@ import io.systole.control.guest.migration.UsualDurations;
 import io.systole.control.request.change.ChangePlan;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.result.explain.Cause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import io.systole.control.text.format.HostStateText;
 import io.systole.control.text.format.ShutdownText;
 import io.systole.control.text.format.WhyText;
 import io.systole.model.NameList;
-import io.systole.scheduler.outage.HeldResource;
+import io.systole.scheduler.result.outage.HeldResource;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

@@ -12,7 +12,7 @@ import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.guest.migration.PrecheckResult;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.storage.StorageUse;
+import io.systole.scheduler.facts.storage.StorageUse;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,0 @@
-/// Searches for an arrangement in which the most important resources have room, on one model of the cluster.
-@NullMarked
-package io.systole.scheduler.arrangement;
-
-import org.jspecify.annotations.NullMarked;

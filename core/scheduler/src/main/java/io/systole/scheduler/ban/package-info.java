@@ -1,5 +1,0 @@
-/// Finds the nodes on which a planned start or migration must not end. The next plan gets them as bans.
-@NullMarked
-package io.systole.scheduler.ban;
-
-import org.jspecify.annotations.NullMarked;

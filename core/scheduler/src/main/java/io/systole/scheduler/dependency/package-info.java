@@ -1,6 +1,0 @@
-/// Translates the ordering constraints into orders of the draft plan. Under `continuity` a dependant is ordered only against
-/// the instances that it uses.
-@NullMarked
-package io.systole.scheduler.dependency;
-
-import org.jspecify.annotations.NullMarked;

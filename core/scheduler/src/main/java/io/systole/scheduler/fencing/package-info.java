@@ -1,8 +1,0 @@
-/// Decides which nodes are fenced or shut down, and in which order.
-///
-/// This stage reads the situation, the assignment, and the requests for fencing with their reasons. It also applies each
-/// fencing to the resources that run on the node.
-@NullMarked
-package io.systole.scheduler.fencing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-package io.systole.scheduler.inventory;
-
-/// Records that a clone or bundle requests more instances than the scheduler creates.
-///
-/// @param asked requested number
-/// @param made  created number
-public record CopyLimit(String resource, int asked, int made) {}

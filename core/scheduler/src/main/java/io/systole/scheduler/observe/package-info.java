@@ -1,7 +1,0 @@
-/// The state of a cluster for display: nodes, resources and failures. Nothing is decided here.
-///
-/// Reads only the situation. `scheduler.explain` describes plans and their reasons.
-@NullMarked
-package io.systole.scheduler.observe;
-
-import org.jspecify.annotations.NullMarked;

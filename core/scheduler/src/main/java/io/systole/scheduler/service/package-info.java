@@ -1,5 +1,0 @@
-/// The state of the service inside a VM, according to its service checks.
-@NullMarked
-package io.systole.scheduler.service;
-
-import org.jspecify.annotations.NullMarked;
