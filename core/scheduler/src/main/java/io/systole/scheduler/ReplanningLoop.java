@@ -81,7 +81,7 @@ final class ReplanningLoop {
             Result other = planCandidate(standing.with(next.get()));
             // Memory counts as free only once a VM has left. So who waits for it is held last, unless that decides.
             if (!isCheaper(other.plan(), best.plan())) other = withoutOverfills(other);
-            boolean isCheaper = isCheaper(other.plan(), best.plan());
+            boolean isCheaper = isCheaper(other.plan(), best.plan()) || (best.isCutShort() && !other.isCutShort());
             if (isCheaper) best = other;
             if (!search.learnFrom(other.plan().analysis(), isCheaper)) break;
         }

@@ -23,7 +23,7 @@ class LeastLossIT {
                 LongStream.range(first, first + count)
                         .parallel()
                         .mapToObj(seed ->
-                                miss(FullCluster.generate(seed, least, most, isMixed))
+                                miss(seed, FullCluster.generate(seed, least, most, isMixed))
                                         .map(it -> seed + ": " + it))
                         .flatMap(Optional::stream)
                         .toList();
@@ -35,12 +35,12 @@ class LeastLossIT {
     }
 
     /// A result that the oracle can't judge is a miss.
-    private static Optional<String> miss(FullCluster cluster) {
+    private static Optional<String> miss(long seed, FullCluster cluster) {
         Placement placement;
         try {
             placement = Placement.byScheduler(cluster);
         } catch (AssertionError broken) {
-            throw new AssertionError(cluster.toString(), broken);
+            throw new AssertionError("%d: %s in %s".formatted(seed, broken.getMessage(), cluster), broken);
         }
         RoomOracle.Answer better = RoomOracle.better(placement);
         if (better != RoomOracle.Answer.NONE)

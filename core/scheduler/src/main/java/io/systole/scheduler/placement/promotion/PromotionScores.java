@@ -36,7 +36,8 @@ public record PromotionScores(Situation situation, Placements placements) {
 
     /// Whether the agent of an anonymous instance has set a score above 0 on the node.
     public static boolean isPositive(Primitive instance, Node node) {
-        return node.attribute(PREFIX + instance.baseId())
+        return node.attribute(PREFIX + instance.id())
+                .or(() -> node.attribute(PREFIX + instance.baseId()))
                 .flatMap(Score::parse)
                 .filter(it -> it.points() > 0)
                 .isPresent();

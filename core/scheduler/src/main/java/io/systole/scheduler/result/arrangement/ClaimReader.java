@@ -300,8 +300,8 @@ final class ClaimReader {
             for (Primitive it : needed.primitives()) {
                 Claim other = Objects.requireNonNull(byResource.get(it));
                 if (other == claim) continue;
-                // What has been running without its dependency can go on.
-                if (!claim.isServing || other.isServing) claim.needs.add(other);
+                // What has been running without its dependency can go on. Only a VM outlives its failure.
+                if (!claim.isServing || other.isServing || (!resource.isVm() && situation.of(it).isActive())) claim.needs.add(other);
                 if (isLocal) claim.partners.add(other);
             }
             return;

@@ -1,5 +1,6 @@
 package io.systole.scheduler.result.arrangement;
 
+import java.util.stream.Stream;
 import java.util.function.Predicate;
 import io.systole.scheduler.actions.plan.PlannedAction;
 import java.util.HashSet;
@@ -46,8 +47,8 @@ public final class RoomSearch {
         if (model.goals().stream().allMatch(Goal::isMetAlready)
                 && review.analysis().makingRoom().isEmpty()) return Optional.empty();
         var goals = new ArrayList<>(model.goals());
-        var unseen = new HashSet<>(goals.stream().filter(this::mayBeMetUnseen).toList());
-        goals.sort(Comparator.comparing(unseen::contains));
+        var modest = new HashSet<>(goals.stream().filter(it -> mayBeMetUnseen(it) || isExcludedService(it)).toList());
+        goals.sort(Comparator.comparing(modest::contains));
         if (keepsGains) goals.sort(Comparator.comparing(it -> !it.isMetAlready()));
         last = new Admission(model, goals).packing();
         return last.flatMap(packing ->
@@ -64,6 +65,14 @@ public final class RoomSearch {
         return !activity.isActive()
                 && activity.knownOn().isEmpty()
                 && review.analysis().plans(resource, PlannedAction::isProbe);
+    }
+
+    /// Whether a plain service is down only because others exclude it. Those are not restarted for it.
+    private boolean isExcludedService(Goal goal) {
+        return !goal.isMetAlready()
+                && goal.weight().equals(new Goal.Weight(0, Goal.Loss.SERVICE_STAYS_DOWN))
+                && model.declared() == 0
+                && Stream.concat(Stream.of(goal.claim()), goal.claim().partners.stream()).anyMatch(it -> !it.rivals.isEmpty());
     }
 
     /// Returns a proof that the resource can't get what it lacks in the plan, beside all that the others have and that is no less important.

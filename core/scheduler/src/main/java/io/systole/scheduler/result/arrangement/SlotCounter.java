@@ -1,5 +1,6 @@
 package io.systole.scheduler.result.arrangement;
 
+import java.util.ArrayList;
 import io.systole.scheduler.placement.decision.RoomProof;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -28,10 +29,15 @@ final class SlotCounter {
             for (Unit unit : homeless) if (unit.size[kind] > 0) amounts.add(unit.size[kind]);
             if (amounts.isEmpty()) continue;
             amounts.add(1L);
+            var proofs = new ArrayList<RoomProof>();
             for (long amount : amounts) {
                 RoomProof count = count(model, loads, homeless, movable, open, kind, amount);
-                if (count.wanted() > count.slots()) return Optional.of(count);
+                if (count.wanted() <= count.slots()) continue;
+                // These are easiest to follow: a number of resources, and the sums.
+                if (count.wanted() == count.resources() || amount == 1) return Optional.of(count);
+                proofs.add(count);
             }
+            if (!proofs.isEmpty()) return Optional.of(proofs.getFirst());
         }
         return Optional.empty();
     }

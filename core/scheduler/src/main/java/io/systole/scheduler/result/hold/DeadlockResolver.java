@@ -55,7 +55,7 @@ record DeadlockResolver(
         }
         if (!wanted.isEmpty()) return wanted;
         var redirected = new HashSet<Primitive>();
-        for (var conflict : new ArrivalConflicts(analysis).find()) {
+        for (var conflict : analysis.arrivalConflicts()) {
             // If a resident has just got another placement, the next round shows whether the
             // conflict remains.
             if (conflict.residents().stream().anyMatch(redirected::contains)) continue;

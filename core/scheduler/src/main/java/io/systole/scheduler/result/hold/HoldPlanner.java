@@ -38,6 +38,7 @@ public final class HoldPlanner {
                     HoldPhase.ifNothingIsNew(StuckArrivals::extend),
                     // The consequences of the holds.
                     ColocatedHolds::extend,
+                    CrowdedResidents::extend,
                     PlacementBans::extend);
 
     private static final List<HoldPhase> GUARDS =

@@ -1,5 +1,6 @@
 package io.systole.scheduler.result.outage;
 
+import io.systole.scheduler.actions.plan.Deadlock;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
@@ -55,6 +56,7 @@ public final class ImpactAnalysis {
     private final Assignment assignment;
     private final ActionPlan plan;
     private final Drift drift;
+    private @Nullable List<Deadlock.Conflict> conflicts;
     private @Nullable MemoryReview memory;
     private @Nullable Set<PlannedAction> stuck;
 
@@ -97,6 +99,11 @@ public final class ImpactAnalysis {
     /// Returns the starts and migrations that bring a resource to the node.
     public List<PlannedAction> arrivalsOn(Node node) {
         return effects.arrivals.getOrDefault(node, List.of());
+    }
+
+    public List<Deadlock.Conflict> arrivalConflicts() {
+        if (conflicts == null) conflicts = new ArrivalConflicts(this).find();
+        return conflicts;
     }
 
     /// Returns the starts and migrations whose room may be taken by a VM that is being looked for on their node.

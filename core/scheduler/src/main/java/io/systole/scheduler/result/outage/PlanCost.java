@@ -234,6 +234,8 @@ public final class PlanCost {
     /// Whether this plan is better than the other. With equal losses, the plan with fewer faults costs less.
     public boolean isLowerThan(PlanCost other) {
         int byLosses = Arrays.compare(losses, other.losses, Loss.BY_WEIGHT);
+        // This spares counting the faults of the other.
+        if (byLosses < 0 && faults().equals(PlanFaults.NONE)) return true;
         boolean mayDelayDrain =
                 Arrays.compare(outweighingDrain(), other.outweighingDrain(), Loss.BY_WEIGHT) < 0;
         if (byLosses > 0 || faults().exceed(other.faults(), mayDelayDrain)) return false;

@@ -33,6 +33,7 @@ public record PlanFaults(
         long misplaced,
         int conflicts,
         int stuck) {
+    static final PlanFaults NONE = new PlanFaults(0, 0, 0, 0, 0, 0, 0);
 
     /// @param analysis the analysis of the actions that can begin
     public static PlanFaults of(ImpactAnalysis analysis, int breaches, int stuck) {
@@ -42,7 +43,7 @@ public record PlanFaults(
                 countStaying(analysis, NodeCondition::isDrained),
                 overfilled(analysis),
                 misplaced(analysis) + unfitArrivals(analysis) + bannedArrivals(analysis),
-                new ArrivalConflicts(analysis).find().size(),
+                analysis.arrivalConflicts().size(),
                 stuck);
     }
 
