@@ -54,7 +54,7 @@ final class Tables {
                     observe      | inventory transfer migrationhistory hostfact service alarm situation drift storage constraint need
                     preference   | inventory transfer migrationhistory situation constraint decision
                     capacity     | inventory migrationhistory situation decision constraint
-                    colocation   | inventory constraint decision
+                    colocation   | inventory situation constraint decision
                     promotion    | inventory situation constraint decision colocation
                     assignment   | inventory transfer migrationhistory hostfact situation constraint decision capacity colocation promotion
                     plan         | inventory

@@ -97,12 +97,26 @@ final class RoomOracle {
                             "<=",
                             IntStream.range(1, down).map(it -> room(it) / amount).sum())
                     .post();
+        addSlotsOfPairs(sizes);
         for (FullCluster.Pair pair : cluster.pairs()) {
             String relation = pair.bond() == FullCluster.Bond.APART ? "!=" : "=";
             model.ifThen(
                     runs[pair.second()],
                     model.arithm(hosts[pair.first()], relation, hosts[pair.second()]));
         }
+    }
+
+    /// Two that share a host may take one more slot than they would apart: 6 and 2 take one of 8.
+    private void addSlotsOfPairs(int[] sizes) {
+        var pairs = cluster.pairs().stream().filter(it -> it.bond() != FullCluster.Bond.APART).toList();
+        var sums = pairs.stream().mapToInt(it -> sizes[it.first()] + sizes[it.second()]);
+        for (int amount : IntStream.concat(sums, IntStream.of(sizes)).distinct().toArray()) {
+            int[] slots = IntStream.of(sizes).map(it -> it / amount).toArray();
+            for (var it : pairs)
+                slots[it.second()] = (sizes[it.first()] + sizes[it.second()]) / amount - slots[it.first()];
+            model.scalar(isSafe, slots, "<=", IntStream.range(1, down).map(it -> room(it) / amount).sum()).post();
+        }
+        for (var it : pairs) model.arithm(isSafe[it.second()], cluster.isDrained() ? "=" : "<=", isSafe[it.first()]).post();
     }
 
     /// The users of a role that would move are left out: they would be restarted.
@@ -178,7 +192,14 @@ final class RoomOracle {
         }
     }
 
+    /// Choosing hosts first finds placements soonest. Choosing first who gets one is better at proving that there is none.
     private Answer solve() {
+        Answer answer = solve(/* admitsFirst= */ false);
+        model.getSolver().reset();
+        return answer == Answer.UNDECIDED ? solve(/* admitsFirst= */ true) : answer;
+    }
+
+    private Answer solve(boolean admitsFirst) {
         Solver solver = model.getSolver();
         List<IntVar> all = List.of(hosts);
         IntVar[] largestFirst =
@@ -188,6 +209,7 @@ final class RoomOracle {
                         .map(it -> hosts[it])
                         .toArray(IntVar[]::new);
         solver.setSearch(
+                Search.inputOrderUBSearch(admitsFirst ? isSafe : new IntVar[] {model.intVar(0)}),
                 Search.intVarSearch(
                         new InputOrder<>(model),
                         it ->

@@ -72,7 +72,7 @@ final class AssignmentContext {
         var places = new SamePlace(builder, inventory);
         this.preferences =
                 new DependentPreferences(builder, places, influence, partners, constraints);
-        this.colocationScores = new ColocationScores(builder, places);
+        this.colocationScores = new ColocationScores(builder, places, situation);
         this.promotionScores = new PromotionScores(situation, builder);
         var instances = new InstanceAssigner(this);
         this.primitives = new PrimitiveAssigner(this);

@@ -1,5 +1,7 @@
 package io.systole.scheduler.placement.colocation;
 
+import io.systole.scheduler.facts.situation.Situation;
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.scheduler.facts.constraint.Colocation;
@@ -28,7 +30,10 @@ public final class ColocationScores {
     private final SamePlace places;
     private final MatchingInstances matchingInstances;
 
-    public ColocationScores(Placements placements, SamePlace places) {
+    private final Situation situation;
+
+    public ColocationScores(Placements placements, SamePlace places, Situation situation) {
+        this.situation = situation;
         this.placements = placements;
         this.places = places;
         this.matchingInstances = new MatchingInstances(placements, places);
@@ -284,10 +289,12 @@ public final class ColocationScores {
             // A colocation of two promoted roles restricts only the promotion, and not where the
             // instances run.
             if (!score.isInfinity() || bothPromoted) return;
+            // The score of an instance has the stickiness of its dependents. With two promoted ones, all VMs would gather on one host.
+            boolean isSettled = situation.follows(Behavior.BALANCE_CALMLY) && situation.currentNode(dependent).filter(homes::containsKey).isPresent();
             for (Node node : scores.nodes()) {
                 Score there = homes.get(node);
                 if (there == null) scores.ban(node, Cause.COLOCATION, colocation.id());
-                else scores.add(node, there, Cause.COLOCATION, colocation.id());
+                else if (!isSettled || homes.size() == 1) scores.add(node, there, Cause.COLOCATION, colocation.id());
             }
         }
 

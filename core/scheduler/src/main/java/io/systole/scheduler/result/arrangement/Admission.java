@@ -10,11 +10,25 @@ final class Admission {
     /// More migrations for room would keep a recovery waiting for too long. The next transition may make further ones.
     private static final int MAX_EVICTIONS = 8;
 
-    private static final int EVICTIONS_PER_SEARCH = 5;
-    private static final int STEPS_PER_SEARCH = 3_000;
+    /// The limits of one search. The steps are for each number of evictions.
+    private enum Effort {
+        LEAST(1, 20),
+        QUICK(2, 300),
+        THOROUGH(5, 3_000),
+        /// Before a VM is stopped.
+        UTMOST(MAX_EVICTIONS, 20_000);
+
+        final int evictions;
+        final int steps;
+
+        Effort(int evictions, int steps) {
+            this.evictions = evictions;
+            this.steps = steps;
+        }
+    }
 
     /// After so many steps, each further goal gets only the most obvious attempt.
-    private static final int MAX_STEPS = 200_000;
+    private static final int MAX_STEPS = 300_000;
 
     private final RoomModel model;
     private Optional<Packing> best = Optional.empty();
@@ -32,7 +46,7 @@ final class Admission {
         // The evictions of earlier searches may no longer be needed.
         if (evictions > 0 && !model.goals().stream().allMatch(granted::has))
             new Packer(model, granted, /* former= */ Optional.empty())
-                    .search(Math.min(evictions - 1, EVICTIONS_PER_SEARCH), STEPS_PER_SEARCH)
+                    .search(Math.min(evictions - 1, Effort.THOROUGH.evictions), Effort.THOROUGH.steps)
                     .ifPresent(it -> best = Optional.of(it));
     }
 
@@ -41,13 +55,8 @@ final class Admission {
         if (goals.isEmpty()) return;
         var packer = new Packer(model, granted.with(goals), best);
         int evictions = goals.getFirst().kind() == Goal.Kind.FITS ? 0 : MAX_EVICTIONS - best.map(it -> it.evicted().cardinality()).orElse(0);
-        boolean isThorough = goals.size() == 1 || isAll;
-        Optional<Packing> found =
-                steps > MAX_STEPS
-                        ? packer.search(Math.min(evictions, 1), /* stepLimit= */ 20)
-                        : packer.search(
-                                Math.min(evictions, isThorough ? EVICTIONS_PER_SEARCH : 2),
-                                isThorough ? STEPS_PER_SEARCH : STEPS_PER_SEARCH / 10);
+        Effort effort = effortFor(goals, isAll);
+        Optional<Packing> found = packer.search(Math.min(evictions, effort.evictions), effort.steps);
         steps += packer.steps();
         if (found.isPresent()) {
             best = found;
@@ -56,6 +65,13 @@ final class Admission {
             admit(goals.subList(0, goals.size() / 2), /* isAll= */ false);
             admit(goals.subList(goals.size() / 2, goals.size()), /* isAll= */ false);
         }
+    }
+
+    private Effort effortFor(List<Goal> goals, boolean isAll) {
+        if (steps > MAX_STEPS) return Effort.LEAST;
+        if (goals.size() > 1) return isAll ? Effort.THOROUGH : Effort.QUICK;
+        boolean sparesVm = goals.getFirst().weight().loss() == Goal.Loss.VM_RESTARTS;
+        return sparesVm && steps < MAX_STEPS / 2 ? Effort.UTMOST : Effort.THOROUGH;
     }
 
     /// Returns empty if not even one goal can be met.

@@ -53,13 +53,13 @@ public final class MemoryReview {
     }
 
     /// Returns a hold for each migration that can wait, and whose VM does not fit with those that must run with it. The other
-    /// arrivals get their memory first, and then the largest VMs.
+    /// arrivals get their memory first, then the VMs that an arrangement has placed, and then the largest.
     public List<Hold> holds() {
         if (arrivals.isEmpty()) return List.of();
         List<Primitive> voluntary =
                 analysis.migrating().stream()
                         .filter(it -> arrivals.containsKey(it) && canWait(it))
-                        .sorted(Comparator.comparingLong(it -> -memory.size(it)))
+                        .sorted(Comparator.comparing((Primitive it) -> !analysis.assignment().holds().isDirected(it)).thenComparingLong(it -> -memory.size(it)))
                         .toList();
         Map<Node, Long> free = freeBeside(it -> !voluntary.contains(it));
         var holds = new ArrayList<Hold>();
