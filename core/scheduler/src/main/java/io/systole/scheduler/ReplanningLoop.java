@@ -1,18 +1,18 @@
 package io.systole.scheduler;
 
-import io.systole.scheduler.result.outage.PlanCost;
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
-import io.systole.scheduler.result.arrangement.RoomSearch;
-import io.systole.scheduler.result.ban.TargetRotation;
-import io.systole.scheduler.result.hold.HoldPlanner;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.result.outage.ImpactAnalysis;
-import io.systole.scheduler.result.outage.Interruption;
-import io.systole.scheduler.result.outage.Justification;
 import io.systole.scheduler.placement.decision.Arrangement;
 import io.systole.scheduler.placement.decision.Hold;
 import io.systole.scheduler.placement.decision.Holds;
+import io.systole.scheduler.result.arrangement.RoomSearch;
+import io.systole.scheduler.result.ban.TargetRotation;
+import io.systole.scheduler.result.hold.HoldPlanner;
+import io.systole.scheduler.result.outage.ImpactAnalysis;
+import io.systole.scheduler.result.outage.Interruption;
+import io.systole.scheduler.result.outage.Justification;
+import io.systole.scheduler.result.outage.PlanCost;
 import io.systole.scheduler.result.recovery.AwaitedJobs;
 import io.systole.scheduler.result.recovery.PostponedMigrations;
 import java.util.List;
@@ -79,9 +79,12 @@ final class ReplanningLoop {
             Optional<Arrangement> next = search.next();
             if (next.isEmpty()) break;
             Result other = planCandidate(standing.with(next.get()));
-            // Memory counts as free only once a VM has left. So who waits for it is held last, unless that decides.
+            // Memory counts as free only once a VM has left. So who waits for it is held last,
+            // unless that decides.
             if (!isCheaper(other.plan(), best.plan())) other = withoutOverfills(other);
-            boolean isCheaper = isCheaper(other.plan(), best.plan()) || (best.isCutShort() && !other.isCutShort());
+            boolean isCheaper =
+                    isCheaper(other.plan(), best.plan())
+                            || (best.isCutShort() && !other.isCutShort());
             if (isCheaper) best = other;
             if (!search.learnFrom(other.plan().analysis(), isCheaper)) break;
         }
@@ -131,15 +134,18 @@ final class ReplanningLoop {
     /// what restarts elsewhere.
     private static PlanCost costBeside(CandidatePlan plan, CandidatePlan other) {
         ImpactAnalysis analysis = plan.feasible();
-        return plan.cost().without(analysis.interruptions().stream()
-                .filter(it ->
-                        it.justification() == Justification.CONSENTED
-                                && analysis.situation().of(it.from()).isDrained()
-                                && (!it.resource().isUnique()
-                                        || (it.to().isPresent() && !it.resource().isMigratable())))
-                .map(Interruption::resource)
-                .filter(it -> !other.feasible().interrupts(it))
-                .toList());
+        return plan.cost()
+                .without(
+                        analysis.interruptions().stream()
+                                .filter(it ->
+                                        it.justification() == Justification.CONSENTED
+                                                && analysis.situation().of(it.from()).isDrained()
+                                                && (!it.resource().isUnique()
+                                                        || (it.to().isPresent()
+                                                                && !it.resource().isMigratable())))
+                                .map(Interruption::resource)
+                                .filter(it -> !other.feasible().interrupts(it))
+                                .toList());
     }
 
     /// Sends a VM whose migrations keep failing to another target, so that each target gets its turn. The recursion ends because
@@ -188,8 +194,7 @@ final class ReplanningLoop {
             // urgent work, with one exception (`delaysShutdown`). A shutdown is urgent work, too,
             // and drops out of the plan if the migrations off its host are postponed. That is
             // accepted if they wait only for repeated monitors, which take seconds.
-            Result postponed =
-                    runRounds(holdPlanner.withCompanions(plan.holds(), holds));
+            Result postponed = runRounds(holdPlanner.withCompanions(plan.holds(), holds));
             List<Primitive> left = postponed.plan().feasible().migrating();
             boolean isAcceptable =
                     postponed.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())

@@ -5,9 +5,9 @@ import io.systole.scheduler.facts.inventory.Inventory;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.ScoreLine;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.LinkedHashMap;
 import java.util.List;
 

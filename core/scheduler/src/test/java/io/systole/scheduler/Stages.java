@@ -4,13 +4,13 @@ import static io.systole.clusters.SmallCluster.NOW;
 
 import io.systole.clusters.SmallCluster;
 import io.systole.model.Policy;
-import io.systole.scheduler.placement.assignment.Assigner;
 import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.inventory.Inventory;
-import io.systole.scheduler.placement.decision.Holds;
-import io.systole.scheduler.placement.preference.Preferences;
 import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.facts.status.InterpretedStatus;
+import io.systole.scheduler.placement.assignment.Assigner;
+import io.systole.scheduler.placement.decision.Holds;
+import io.systole.scheduler.placement.preference.Preferences;
 
 /// Runs the scheduler on a [SmallCluster], up to one of its stages.
 public final class Stages {

@@ -1,6 +1,5 @@
 package io.systole.bench;
 
-import java.time.Instant;
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
@@ -15,6 +14,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +52,8 @@ public final class DecisionTiming {
             return;
         }
         if (arguments.length < 3 || arguments.length > 4) {
-            System.err.println("usage: DecisionTiming HOSTS VMS SECONDS [FORMER] | SECONDS FILE...");
+            System.err.println(
+                    "usage: DecisionTiming HOSTS VMS SECONDS [FORMER] | SECONDS FILE...");
             System.exit(64);
         }
         int hosts = Integer.parseInt(arguments[0]);

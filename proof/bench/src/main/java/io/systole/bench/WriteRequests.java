@@ -34,10 +34,17 @@ public final class WriteRequests {
 
     public static void main(String[] arguments) throws IOException {
         if (arguments.length == 2) {
-            Element document = new BenchmarkRun(Files.readAllBytes(Path.of(arguments[0]))).read().root();
+            Element document =
+                    new BenchmarkRun(Files.readAllBytes(Path.of(arguments[0]))).read().root();
             for (int number = 1; number <= REPETITIONS; number++)
                 for (String policy : List.of("pacemaker", "continuity"))
-                    write(Path.of(arguments[1], policy), number, withOption("scheduling-policy", policy, document.with("num_updates", "" + number)));
+                    write(
+                            Path.of(arguments[1], policy),
+                            number,
+                            withOption(
+                                    "scheduling-policy",
+                                    policy,
+                                    document.with("num_updates", "" + number)));
             return;
         }
         if (arguments.length != 3) {
@@ -59,15 +66,25 @@ public final class WriteRequests {
                             .with("epoch", "" + epoch)
                             .with("num_updates", "" + number);
             for (String policy : List.of("pacemaker", "continuity"))
-                write(Path.of(arguments[2], policy), number, withOption("scheduling-policy", policy, document));
+                write(
+                        Path.of(arguments[2], policy),
+                        number,
+                        withOption("scheduling-policy", policy, document));
             write(Path.of(arguments[2], "measured"), number, measured(shape, document));
             cib = Simulation.after(Simulation.schedule(cib, List.of(), Policy.PACEMAKER, NOW));
         }
     }
 
     private static void write(Path directory, int number, Element document) throws IOException {
-        var frames = MessageWriter.request(HeaderLayout.UNTIL_3_0_0, number, requestXml(number, document), SendRequests.BUFFER_SIZE);
-        Files.write(Files.createDirectories(directory).resolve("%02d".formatted(number)), frames.getFirst());
+        var frames =
+                MessageWriter.request(
+                        HeaderLayout.UNTIL_3_0_0,
+                        number,
+                        requestXml(number, document),
+                        SendRequests.BUFFER_SIZE);
+        Files.write(
+                Files.createDirectories(directory).resolve("%02d".formatted(number)),
+                frames.getFirst());
     }
 
     /// Returns the events, one per request: a host is lost (the first request of a new DC); nothing changes; the host returns;

@@ -27,7 +27,8 @@ class RoomIT {
             guests.define("wiki", "xen2", SizedGuests.memory(600));
             guests.define("files", "xen3", SizedGuests.memory(1000));
             guests.add("db web mail wiki files");
-            domains.untilAnswers("drain xen1 --plan", "knows all sizes", it -> !it.contains("no report"));
+            domains.untilAnswers(
+                    "drain xen1 --plan", "knows all sizes", it -> !it.contains("no report"));
             domains.systole("declare-capacity --yes").expectSuccess();
             // Otherwise the host would return, with room of its own.
             domains.anyHost().run("crm_attribute --name stonith-action --update off");

@@ -7,10 +7,10 @@ import static io.systole.hosts.domain.SizedGuests.memory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.hosts.domain.SizedGuests;
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.domain.DomainCluster;
+import io.systole.hosts.domain.SizedGuests;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import java.io.IOException;
@@ -103,7 +103,8 @@ class UnequalHostsIT {
     @Test
     @Order(3)
     void aGuestGoesOnlyToAHostThatHasItsFeaturesAndItsMachineType() {
-        for (String guest : List.of("db", "web", "mail", "small", "second", "third")) cluster.disable(guest);
+        for (String guest : List.of("db", "web", "mail", "small", "second", "third"))
+            cluster.disable(guest);
         // An operation would fail while libvirtd restarts.
         until("all guests are off", () -> sized.on("xen2").isEmpty() && sized.on("xen3").isEmpty());
         cluster.untilIdle();

@@ -86,7 +86,8 @@ record DependencyRules(String root) {
                                                 packageOf("scheduler", it))))
                 .should()
                 .dependOnClassesThat()
-                .haveNameMatching(".*\\.scheduler\\.(actions\\.)?plan\\.(PlanDraft|Action|Relation)")
+                .haveNameMatching(
+                        ".*\\.scheduler\\.(actions\\.)?plan\\.(PlanDraft|Action|Relation)")
                 .because("later packages use the finished plan, not its draft")
                 .allowEmptyShould(true);
     }

@@ -367,10 +367,12 @@ final class ScenarioCluster {
     }
 
     private void colocate(List<String> words) {
-        String score = words.size() > 3 ? words.get(3) : "INFINITY";
+        var options = new LinkedHashMap<>(Map.of("score", "INFINITY"));
+        for (String word : words.subList(3, words.size()))
+            pair(word.contains("=") ? word : "score=" + word, options);
         constraints.add(
-                "<rsc_colocation id=\"%s-with-%s\" rsc=\"%1$s\" with-rsc=\"%2$s\" score=\"%3$s\"/>"
-                        .formatted(words.get(0), words.get(2), score));
+                "<rsc_colocation id=\"%s-with-%s\" rsc=\"%1$s\" with-rsc=\"%2$s\"%3$s/>"
+                        .formatted(words.get(0), words.get(2), asXml(options)));
     }
 
     private void set(String node, String what) {

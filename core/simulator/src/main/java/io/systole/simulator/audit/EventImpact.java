@@ -2,9 +2,9 @@ package io.systole.simulator.audit;
 
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.facts.hostfact.MemoryShortfall;
 import io.systole.scheduler.result.explain.Cause;
 import io.systole.scheduler.result.explain.Explanation;
-import io.systole.scheduler.facts.hostfact.MemoryShortfall;
 import io.systole.scheduler.result.outage.HeldResource;
 import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import io.systole.simulator.TransitionForecast;

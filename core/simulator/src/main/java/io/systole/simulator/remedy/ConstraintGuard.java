@@ -1,8 +1,8 @@
 package io.systole.simulator.remedy;
 
 import io.systole.model.Score;
-import io.systole.scheduler.result.explain.ConstraintEffects;
 import io.systole.scheduler.facts.storage.StorageUse;
+import io.systole.scheduler.result.explain.ConstraintEffects;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

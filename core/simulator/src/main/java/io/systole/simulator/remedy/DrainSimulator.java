@@ -2,9 +2,9 @@ package io.systole.simulator.remedy;
 
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
+import io.systole.scheduler.placement.observe.NodeStatus;
 import io.systole.scheduler.result.explain.Explanation;
 import io.systole.scheduler.result.explain.Outcome;
-import io.systole.scheduler.placement.observe.NodeStatus;
 import io.systole.simulator.Modification;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.TransitionForecast;

@@ -1,10 +1,10 @@
 package io.systole.simulator.remedy;
 
 import io.systole.model.Commands;
+import io.systole.scheduler.placement.observe.ConfiguredResources;
 import io.systole.scheduler.result.explain.Cause;
 import io.systole.scheduler.result.explain.Explanation;
 import io.systole.scheduler.result.explain.Reason;
-import io.systole.scheduler.placement.observe.ConfiguredResources;
 import java.util.List;
 import java.util.Optional;
 

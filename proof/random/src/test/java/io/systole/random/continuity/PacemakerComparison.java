@@ -112,7 +112,8 @@ record PacemakerComparison(
                             Exemption.UNSAFE_ALTERNATIVE,
                             () ->
                                     (isTradeOff ? !stock.isPossible() : stock.usesUnfitHost())
-                                            || stock.takesFromUnmanaged() || followsVmToMemory(loss, stock))
+                                            || stock.takesFromUnmanaged()
+                                            || followsVmToMemory(loss, stock))
                     .unless(
                             Exemption.SHUTDOWN_WITHOUT_ROOM,
                             () -> needsRestartElsewhere(resource, stock))

@@ -40,7 +40,8 @@ class LeastLossIT {
         try {
             placement = Placement.byScheduler(cluster);
         } catch (AssertionError broken) {
-            throw new AssertionError("%d: %s in %s".formatted(seed, broken.getMessage(), cluster), broken);
+            throw new AssertionError(
+                    "%d: %s in %s".formatted(seed, broken.getMessage(), cluster), broken);
         }
         RoomOracle.Answer better = RoomOracle.better(placement);
         if (better != RoomOracle.Answer.NONE)

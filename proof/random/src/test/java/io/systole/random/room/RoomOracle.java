@@ -108,15 +108,24 @@ final class RoomOracle {
 
     /// Two that share a host may take one more slot than they would apart: 6 and 2 take one of 8.
     private void addSlotsOfPairs(int[] sizes) {
-        var pairs = cluster.pairs().stream().filter(it -> it.bond() != FullCluster.Bond.APART).toList();
+        var pairs =
+                cluster.pairs().stream().filter(it -> it.bond() != FullCluster.Bond.APART).toList();
         var sums = pairs.stream().mapToInt(it -> sizes[it.first()] + sizes[it.second()]);
         for (int amount : IntStream.concat(sums, IntStream.of(sizes)).distinct().toArray()) {
             int[] slots = IntStream.of(sizes).map(it -> it / amount).toArray();
             for (var it : pairs)
-                slots[it.second()] = (sizes[it.first()] + sizes[it.second()]) / amount - slots[it.first()];
-            model.scalar(isSafe, slots, "<=", IntStream.range(1, down).map(it -> room(it) / amount).sum()).post();
+                slots[it.second()] =
+                        (sizes[it.first()] + sizes[it.second()]) / amount - slots[it.first()];
+            model.scalar(
+                            isSafe,
+                            slots,
+                            "<=",
+                            IntStream.range(1, down).map(it -> room(it) / amount).sum())
+                    .post();
         }
-        for (var it : pairs) model.arithm(isSafe[it.second()], cluster.isDrained() ? "=" : "<=", isSafe[it.first()]).post();
+        for (var it : pairs)
+            model.arithm(isSafe[it.second()], cluster.isDrained() ? "=" : "<=", isSafe[it.first()])
+                    .post();
     }
 
     /// The users of a role that would move are left out: they would be restarted.

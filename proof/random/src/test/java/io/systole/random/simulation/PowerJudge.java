@@ -178,7 +178,15 @@ final class PowerJudge {
                                                             || health.unclean.contains(host)))
                     .unless(
                             Exemption.NO_AGENT,
-                            () -> isLeftWithoutHost(it, (resource, host) -> isRequestedAway(resource, host) || health.unclean.contains(host) || health.withoutAgent.contains(new Health.Place(resource, host))))
+                            () ->
+                                    isLeftWithoutHost(
+                                            it,
+                                            (resource, host) ->
+                                                    isRequestedAway(resource, host)
+                                                            || health.unclean.contains(host)
+                                                            || health.withoutAgent.contains(
+                                                                    new Health.Place(
+                                                                            resource, host))))
                     .unless(
                             Exemption.OWN_FAILURE,
                             () -> layout.withNeeded(it).stream().anyMatch(this::hasFailed))

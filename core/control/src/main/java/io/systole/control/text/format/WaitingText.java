@@ -7,9 +7,9 @@ import io.systole.control.cluster.view.HostState;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.facts.migrationhistory.UncertainVm;
+import io.systole.scheduler.facts.service.ServiceWait;
 import io.systole.scheduler.placement.observe.Observation;
 import io.systole.scheduler.placement.observe.PrimitiveState;
-import io.systole.scheduler.facts.service.ServiceWait;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

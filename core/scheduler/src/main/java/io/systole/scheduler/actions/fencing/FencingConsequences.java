@@ -2,17 +2,17 @@ package io.systole.scheduler.actions.fencing;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.actions.notification.Notifications;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.Action.Prerequisite;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.actions.planning.Planning;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.List;
 
 /// Applies the fencing of a node to the resources' actions: stops and demotions on that node become pseudo-actions, because

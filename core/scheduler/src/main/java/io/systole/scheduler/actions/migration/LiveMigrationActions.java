@@ -3,13 +3,13 @@ package io.systole.scheduler.actions.migration;
 import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
-import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.MigrationMeta;
 import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.actions.plan.Necessity;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.PlanDraft;
+import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.situation.Situation;
 
 /// Plans a live migration: `migrate_to` on the source, `migrate_from` on the target, the stop that cleans up the

@@ -2,17 +2,17 @@ package io.systole.scheduler.actions.migration;
 
 import io.systole.model.Behavior;
 import io.systole.model.Role;
+import io.systole.scheduler.actions.plan.MoveKind;
+import io.systole.scheduler.actions.plan.MoveKind.Hindrance;
 import io.systole.scheduler.facts.drift.Drift;
 import io.systole.scheduler.facts.inventory.MultipleActive;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Requires;
 import io.systole.scheduler.facts.migrationhistory.MigrationState;
-import io.systole.scheduler.placement.decision.Assignment;
-import io.systole.scheduler.actions.plan.MoveKind;
-import io.systole.scheduler.actions.plan.MoveKind.Hindrance;
 import io.systole.scheduler.facts.situation.ResourceActivity;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.Optional;
 
 /// Decides whether a resource moves, and whether it can migrate live.

@@ -3,14 +3,14 @@ package io.systole.scheduler.actions.operation;
 import io.systole.model.Interval;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import io.systole.scheduler.actions.plan.Action;
+import io.systole.scheduler.actions.plan.Action.Prerequisite;
+import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.facts.inventory.Inventory;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.OperationOptions;
 import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.placement.decision.Assignment;
-import io.systole.scheduler.actions.plan.Action;
-import io.systole.scheduler.actions.plan.Action.Prerequisite;
-import io.systole.scheduler.actions.plan.PlanDraft;
 import java.util.Map;
 import java.util.Optional;
 

@@ -9,10 +9,10 @@ import static io.systole.model.Task.START;
 import static io.systole.model.Task.STOP;
 import static io.systole.model.Task.STOPPED;
 
+import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.facts.inventory.Bundle;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.actions.plan.OrderFlag;
 
 /// Adds the implicit orders of a bundle: the IP address starts before the container, and the container before the resource
 /// inside, all between the bundle's milestones (pseudo-actions such as "start" and "running").

@@ -2,13 +2,13 @@ package io.systole.scheduler.actions.operation;
 
 import io.systole.model.Task;
 import io.systole.model.TaskName;
-import io.systole.scheduler.facts.inventory.Clone;
-import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.actions.notification.Notifications;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.Necessity;
 import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.actions.planning.Planning;
+import io.systole.scheduler.facts.inventory.Clone;
+import io.systole.scheduler.facts.inventory.Resource;
 import java.util.List;
 
 /// Plans the operations of a clone's instances, and the clone's milestones: the pseudo-actions before and after these operations.

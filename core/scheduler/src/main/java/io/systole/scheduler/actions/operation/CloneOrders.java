@@ -9,9 +9,9 @@ import static io.systole.model.Task.START;
 import static io.systole.model.Task.STOP;
 import static io.systole.model.Task.STOPPED;
 
+import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.actions.plan.OrderFlag;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -9,9 +9,9 @@ import static io.systole.model.Task.STOP;
 import static io.systole.model.Task.STOPPED;
 
 import io.systole.model.TaskName;
+import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.facts.inventory.Group;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.facts.situation.Situation;
 import org.jspecify.annotations.Nullable;
 

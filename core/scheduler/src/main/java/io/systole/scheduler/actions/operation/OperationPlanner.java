@@ -2,13 +2,13 @@ package io.systole.scheduler.actions.operation;
 
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import io.systole.scheduler.actions.plan.Necessity;
+import io.systole.scheduler.actions.planning.Planning;
 import io.systole.scheduler.facts.inventory.Bundle;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Group;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.actions.plan.Necessity;
-import io.systole.scheduler.actions.planning.Planning;
 
 /// Plans the starts, stops and role changes of all resources, and the milestones (pseudo-actions such as "running") of groups,
 /// clones and bundles.

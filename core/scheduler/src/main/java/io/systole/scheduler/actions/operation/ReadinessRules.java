@@ -1,15 +1,15 @@
 package io.systole.scheduler.actions.operation;
 
 import io.systole.model.Role;
-import io.systole.scheduler.facts.inventory.ClusterOptions.NoQuorum;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.ActionReason;
 import io.systole.scheduler.actions.plan.Readiness;
+import io.systole.scheduler.facts.inventory.ClusterOptions.NoQuorum;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.situation.NodeCondition;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 
 /// Decides whether an operation can run: its node must be available and, if it needs quorum, `no-quorum-policy` must allow it.
 public record ReadinessRules(Situation situation, Assignment assignment) implements Readiness {

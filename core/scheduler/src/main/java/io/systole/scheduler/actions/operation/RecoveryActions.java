@@ -4,12 +4,12 @@ import static io.systole.scheduler.actions.plan.ActionOrder.side;
 
 import io.systole.model.Behavior;
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.Necessity;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.planning.Planning;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.situation.RecoveryNeed;
 import java.util.List;
 import java.util.Optional;

@@ -3,12 +3,12 @@ package io.systole.scheduler.actions.operation;
 import static io.systole.scheduler.actions.plan.ActionOrder.side;
 
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.planning.Planning;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Resource;
 import java.util.Optional;
 
 /// Clears the fail counts of resources that were removed from the configuration.

@@ -1,20 +1,20 @@
 package io.systole.scheduler.actions.operation;
 
-import io.systole.scheduler.facts.situation.Situation;
 import static io.systole.scheduler.actions.operation.LifecycleOrders.CAPACITY;
 import static io.systole.scheduler.actions.plan.ActionOrder.side;
 
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.placement.decision.Arrangement;
-import io.systole.scheduler.placement.decision.Assignment;
-import io.systole.scheduler.placement.decision.FixedPlacement;
-import io.systole.scheduler.placement.decision.Holds;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.ActionView;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.PlanDraft;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Arrangement;
+import io.systole.scheduler.placement.decision.Assignment;
+import io.systole.scheduler.placement.decision.FixedPlacement;
+import io.systole.scheduler.placement.decision.Holds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,10 +65,16 @@ final class StageOrders {
     boolean addArrival(Primitive resource, Node node) {
         Integer stage = arrival(resource).orElse(null);
         if (stage == null) {
-            if (counts.containsKey(node) && holds.of(resource).isEmpty() && holds.stages(resource).isEmpty() && !situation.isActiveOn(resource, node))
+            if (counts.containsKey(node)
+                    && holds.of(resource).isEmpty()
+                    && holds.stages(resource).isEmpty()
+                    && !situation.isActiveOn(resource, node))
                 for (FixedPlacement it : holds.all())
                     if (it.node() == node && arrival(it.resource()).isPresent())
-                        draft.order(side(it.resource(), Task.START), side(resource, Task.START), CAPACITY);
+                        draft.order(
+                                side(it.resource(), Task.START),
+                                side(resource, Task.START),
+                                CAPACITY);
             return false;
         }
         draft.order(beginning(node, stage), side(resource, Task.START), CAPACITY);

@@ -1,8 +1,8 @@
 package io.systole.scheduler.actions.operation;
 
 import io.systole.model.Role;
-import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.actions.planning.Planning;
+import io.systole.scheduler.facts.inventory.Primitive;
 
 /// Adjusts the actions already planned for resources that were assigned no node: their stops become required, and their starts
 /// and monitors can't run.

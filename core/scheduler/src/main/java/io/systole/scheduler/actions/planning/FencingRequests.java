@@ -4,17 +4,17 @@ import static io.systole.scheduler.actions.plan.ActionOrder.side;
 
 import io.systole.model.Behavior;
 import io.systole.model.Task;
-import io.systole.scheduler.facts.drift.UnfencingDigests;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.ActionReason;
 import io.systole.scheduler.actions.plan.Necessity;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.PlanDraft;
+import io.systole.scheduler.facts.drift.UnfencingDigests;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.situation.RecoveryNeed.FencingWanted;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,12 @@
 package io.systole.scheduler.actions.planning;
 
+import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.drift.Drift;
-import io.systole.scheduler.placement.decision.Assignment;
-import io.systole.scheduler.placement.decision.DiscoveryLimits;
-import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.facts.situation.RecoveryNeed.FencingWanted;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
+import io.systole.scheduler.placement.decision.DiscoveryLimits;
 import java.util.List;
 
 /// The context that all action-planning stages share: the cluster's state and constraints, the node of each resource, and the

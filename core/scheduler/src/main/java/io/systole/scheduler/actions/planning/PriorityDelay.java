@@ -1,7 +1,7 @@
 package io.systole.scheduler.actions.planning;
 
-import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.actions.plan.Action;
+import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.situation.NodeCondition;
 import io.systole.scheduler.facts.situation.Situation;
 

@@ -3,9 +3,9 @@ package io.systole.scheduler.actions.probe;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.ResourceDiscovery;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
-import io.systole.scheduler.facts.situation.Situation;
 
 /// Decides on which nodes a resource may be probed, according to `enable-startup-probes` and the `resource-discovery` of
 /// location constraints.

@@ -9,10 +9,10 @@ import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.OnDrain;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.migrationhistory.HiddenOperation;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.facts.situation.OperationHistory;
 import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.facts.transfer.TransferMode;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.List;
 import java.util.Optional;
 

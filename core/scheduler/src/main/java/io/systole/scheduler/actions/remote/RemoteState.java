@@ -3,10 +3,10 @@ package io.systole.scheduler.actions.remote;
 import io.systole.model.Role;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.facts.situation.NodeCondition;
 import io.systole.scheduler.facts.situation.ResourceActivity;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.Optional;
 
 /// The state of a remote node during the transition, derived from its connection resource. [RemoteNodeOrders] chooses its

@@ -1,6 +1,8 @@
 package io.systole.scheduler.order.dependency;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.OrderFlag;
+import io.systole.scheduler.actions.plan.OrderFlags;
 import io.systole.scheduler.facts.constraint.Ordering;
 import io.systole.scheduler.facts.constraint.Ordering.Event;
 import io.systole.scheduler.facts.inventory.Clone;
@@ -8,12 +10,10 @@ import io.systole.scheduler.facts.inventory.Group;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.need.ServingInstances;
-import io.systole.scheduler.placement.decision.Assignment;
-import io.systole.scheduler.actions.plan.OrderFlag;
-import io.systole.scheduler.actions.plan.OrderFlags;
 import io.systole.scheduler.facts.situation.NodeCondition;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
+import io.systole.scheduler.placement.need.ServingInstances;
 import java.util.List;
 
 /// Makes the start or incoming migration of a dependant wait only for the instances that it will use, instead of its whole

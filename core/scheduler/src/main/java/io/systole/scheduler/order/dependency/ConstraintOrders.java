@@ -3,15 +3,15 @@ package io.systole.scheduler.order.dependency;
 import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
-import io.systole.scheduler.facts.constraint.Ordering;
-import io.systole.scheduler.facts.constraint.Ordering.Event;
-import io.systole.scheduler.facts.constraint.Ordering.Force;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.ActionOrder;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.OrderFlags;
 import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.actions.planning.Planning;
+import io.systole.scheduler.facts.constraint.Ordering;
+import io.systole.scheduler.facts.constraint.Ordering.Event;
+import io.systole.scheduler.facts.constraint.Ordering.Force;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,8 @@
 package io.systole.scheduler.order.dependency;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.OrderFlag;
+import io.systole.scheduler.actions.plan.OrderFlags;
 import io.systole.scheduler.facts.constraint.Ordering;
 import io.systole.scheduler.facts.constraint.Ordering.Event;
 import io.systole.scheduler.facts.constraint.Ordering.Force;
@@ -8,13 +10,11 @@ import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Group;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.need.ServingInstances;
-import io.systole.scheduler.placement.need.ServingInstances.ServedBy;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.InstanceHandover;
-import io.systole.scheduler.actions.plan.OrderFlag;
-import io.systole.scheduler.actions.plan.OrderFlags;
-import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.need.ServingInstances;
+import io.systole.scheduler.placement.need.ServingInstances.ServedBy;
 import java.util.Set;
 
 /// Makes only the instances that a dependant uses wait with their stop until the dependant has stopped or migrated away. This is

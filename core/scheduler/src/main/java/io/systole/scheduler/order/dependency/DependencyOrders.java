@@ -1,17 +1,17 @@
 package io.systole.scheduler.order.dependency;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.OrderFlag;
+import io.systole.scheduler.actions.plan.OrderFlags;
+import io.systole.scheduler.actions.planning.Planning;
 import io.systole.scheduler.facts.constraint.Ordering;
 import io.systole.scheduler.facts.constraint.Ordering.Event;
 import io.systole.scheduler.facts.constraint.Ordering.Force;
 import io.systole.scheduler.facts.inventory.Bundle;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.need.ServingInstances;
 import io.systole.scheduler.placement.decision.InstanceHandover;
-import io.systole.scheduler.actions.plan.OrderFlag;
-import io.systole.scheduler.actions.plan.OrderFlags;
-import io.systole.scheduler.actions.planning.Planning;
+import io.systole.scheduler.placement.need.ServingInstances;
 import java.util.ArrayList;
 import java.util.Comparator;
 

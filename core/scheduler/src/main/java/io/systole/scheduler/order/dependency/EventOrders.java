@@ -1,13 +1,13 @@
 package io.systole.scheduler.order.dependency;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.OrderFlag;
+import io.systole.scheduler.actions.plan.OrderFlags;
+import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.facts.constraint.Ordering;
 import io.systole.scheduler.facts.constraint.Ordering.Event;
 import io.systole.scheduler.facts.constraint.Ordering.Force;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.actions.plan.OrderFlag;
-import io.systole.scheduler.actions.plan.OrderFlags;
-import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.facts.situation.Situation;
 import java.util.List;
 

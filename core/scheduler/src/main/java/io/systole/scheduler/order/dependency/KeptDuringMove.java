@@ -1,15 +1,15 @@
 package io.systole.scheduler.order.dependency;
 
 import io.systole.model.Role;
+import io.systole.scheduler.actions.plan.OrderFlag;
+import io.systole.scheduler.actions.plan.OrderFlags;
 import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.constraint.OnMove;
 import io.systole.scheduler.facts.constraint.Ordering;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.decision.Assignment;
-import io.systole.scheduler.actions.plan.OrderFlag;
-import io.systole.scheduler.actions.plan.OrderFlags;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.Optional;
 
 /// Weakens ordering constraints with `on-move=keep`, so that the dependant keeps running during a planned move of its dependency.

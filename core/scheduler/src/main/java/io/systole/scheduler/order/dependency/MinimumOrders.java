@@ -1,5 +1,6 @@
 package io.systole.scheduler.order.dependency;
 
+import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.facts.constraint.Ordering;
 import io.systole.scheduler.facts.constraint.Ordering.Event;
 import io.systole.scheduler.facts.constraint.Ordering.Force;
@@ -7,11 +8,10 @@ import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Group;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.need.ServingInstances;
 import io.systole.scheduler.placement.need.ServingInstances.ServedBy;
-import io.systole.scheduler.placement.decision.Assignment;
-import io.systole.scheduler.actions.plan.OrderFlag;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

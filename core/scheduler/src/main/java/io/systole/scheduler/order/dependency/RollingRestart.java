@@ -1,19 +1,19 @@
 package io.systole.scheduler.order.dependency;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.ActionOrder;
+import io.systole.scheduler.actions.plan.OrderFlag;
+import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.facts.constraint.Ordering;
 import io.systole.scheduler.facts.constraint.Ordering.Event;
 import io.systole.scheduler.facts.drift.Drift;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.need.ServingInstances;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.InstanceHandover;
-import io.systole.scheduler.actions.plan.ActionOrder;
-import io.systole.scheduler.actions.plan.OrderFlag;
-import io.systole.scheduler.actions.plan.PlanDraft;
-import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.need.ServingInstances;
 import java.util.List;
 import java.util.stream.Stream;
 

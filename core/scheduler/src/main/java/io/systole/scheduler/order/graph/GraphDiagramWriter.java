@@ -1,13 +1,13 @@
 package io.systole.scheduler.order.graph;
 
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.actions.plan.ActionPlan;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.actions.plan.PlannedInput;
+import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.transition.GraphDiagram;
 import io.systole.transition.GraphDiagram.Arrow;
 import io.systole.transition.GraphDiagram.Box;

@@ -2,11 +2,11 @@ package io.systole.scheduler.order.graph;
 
 import io.systole.model.Behavior;
 import io.systole.model.Task;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.actions.plan.ActionPlan;
 import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.actions.plan.PlannedInput;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionGraph.Synapse;

@@ -2,11 +2,11 @@ package io.systole.scheduler.order.graph;
 
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.placement.decision.Assignment;
-import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.Optional;
 
 /// Finds the cluster node through which a step reaches a remote or guest node, and the host of a guest.

@@ -1,16 +1,16 @@
 package io.systole.scheduler.order.graph;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Bundle;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Group;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.decision.Assignment;
-import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.facts.transfer.ConvergenceOptions;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;

@@ -1,14 +1,14 @@
 package io.systole.scheduler.order.graph;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.MigrationMeta;
+import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.decision.Assignment;
-import io.systole.scheduler.actions.plan.MigrationMeta;
-import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.situation.ResourceActivity;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.transition.Step;
 import io.systole.transition.Step.Kind;
 import java.util.ArrayList;

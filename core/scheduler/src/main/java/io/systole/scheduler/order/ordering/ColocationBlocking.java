@@ -4,16 +4,16 @@ import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
-import io.systole.scheduler.facts.constraint.Colocation;
-import io.systole.scheduler.facts.constraint.Constraints;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.ActionReason;
 import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.actions.planning.Planning;
+import io.systole.scheduler.facts.constraint.Colocation;
+import io.systole.scheduler.facts.constraint.Constraints;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.List;
 
 /// Prevents starts and promotions of resources whose mandatory colocation partner can't be started or promoted.

@@ -2,6 +2,8 @@ package io.systole.scheduler.order.ordering;
 
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import io.systole.scheduler.actions.plan.Action;
+import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.facts.inventory.Bundle;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Group;
@@ -9,8 +11,6 @@ import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.placement.decision.Assignment;
-import io.systole.scheduler.actions.plan.Action;
-import io.systole.scheduler.actions.plan.PlanDraft;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

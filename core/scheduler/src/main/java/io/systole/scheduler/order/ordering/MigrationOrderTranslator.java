@@ -9,12 +9,12 @@ import static io.systole.model.Task.STOP;
 
 import io.systole.model.Behavior;
 import io.systole.model.TaskName;
-import io.systole.scheduler.facts.inventory.Group;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.actions.plan.ActionOrder;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.OrderFlags;
+import io.systole.scheduler.facts.inventory.Group;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.systole.scheduler.order.ordering;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.ActionReason;
 import io.systole.scheduler.actions.plan.OrderFlag;
+import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 
 /// Applies one [OrderFlag] to one pair of actions, which may make either of them required, unrunnable or not migratable. An
 /// action is *migratable* if it may be part of a live migration. [OrderFlagRules] decides which pairs a flag is applied to.

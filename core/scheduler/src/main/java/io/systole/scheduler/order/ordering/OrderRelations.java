@@ -3,8 +3,6 @@ package io.systole.scheduler.order.ordering;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
-import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.ActionOrder;
 import io.systole.scheduler.actions.plan.ActionOrder.End;
@@ -12,6 +10,8 @@ import io.systole.scheduler.actions.plan.Necessity;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.OrderFlags;
 import io.systole.scheduler.actions.plan.PlanDraft;
+import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,19 +3,19 @@ package io.systole.scheduler.order.ordering;
 import io.systole.model.Behavior;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.placement.need.Needs;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.ActionInputs;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.actions.plan.Relation;
 import io.systole.scheduler.actions.planning.Planning;
+import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.order.precedence.ColocatedMigrations;
 import io.systole.scheduler.order.precedence.EvacuationLoops;
 import io.systole.scheduler.order.precedence.MigrationTargetOrders;
 import io.systole.scheduler.order.precedence.ProbesBeforeStops;
 import io.systole.scheduler.order.precedence.RestartsAfterBoot;
+import io.systole.scheduler.placement.need.Needs;
 import java.util.List;
 
 /// Completes the draft plan after all stages have added their actions and orders. It turns each order into [Relation]s,

@@ -1,16 +1,16 @@
 package io.systole.scheduler.order.ordering;
 
 import io.systole.model.Task;
-import io.systole.scheduler.facts.constraint.Ordering;
-import io.systole.scheduler.facts.constraint.Ordering.Force;
-import io.systole.scheduler.facts.inventory.Clone;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.ActionInputs;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.Relation;
 import io.systole.scheduler.actions.planning.Planning;
+import io.systole.scheduler.facts.constraint.Ordering;
+import io.systole.scheduler.facts.constraint.Ordering.Force;
+import io.systole.scheduler.facts.inventory.Clone;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Resource;
 import java.util.List;
 
 /// Disables the orders by which a resource that is down would needlessly wait for a migration: an optional ordering after anything

@@ -1,12 +1,12 @@
 package io.systole.scheduler.order.ordering;
 
-import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.ActionInputs;
 import io.systole.scheduler.actions.plan.ActionReason;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.actions.plan.Relation;
+import io.systole.scheduler.facts.inventory.Node;
 import java.util.HashSet;
 import java.util.List;
 

@@ -1,19 +1,19 @@
 package io.systole.scheduler.order.precedence;
 
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Clone;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.need.Need;
-import io.systole.scheduler.placement.need.Needs;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.OrderFlags;
 import io.systole.scheduler.actions.plan.PlanDraft;
+import io.systole.scheduler.facts.inventory.Clone;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
+import io.systole.scheduler.placement.need.Need;
+import io.systole.scheduler.placement.need.Needs;
 import java.util.Optional;
 
 /// Adds orders that keep a mandatory colocation satisfied during a live migration, even without an ordering constraint. Only the

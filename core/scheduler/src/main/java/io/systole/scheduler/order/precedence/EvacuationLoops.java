@@ -1,15 +1,15 @@
 package io.systole.scheduler.order.precedence;
 
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Clone;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.ActionInputs;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.actions.plan.Relation;
+import io.systole.scheduler.facts.inventory.Clone;
+import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.HashSet;
 import java.util.Set;
 

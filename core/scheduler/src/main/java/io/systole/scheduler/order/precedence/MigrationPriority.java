@@ -1,13 +1,13 @@
 package io.systole.scheduler.order.precedence;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.Action;
+import io.systole.scheduler.actions.plan.Relation;
 import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.constraint.Ordering;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.actions.plan.Action;
-import io.systole.scheduler.actions.plan.Relation;
 import io.systole.scheduler.facts.service.ServiceHealth;
 import io.systole.scheduler.facts.situation.Situation;
 import java.util.ArrayDeque;

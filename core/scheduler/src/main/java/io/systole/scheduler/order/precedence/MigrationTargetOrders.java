@@ -3,18 +3,18 @@ package io.systole.scheduler.order.precedence;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.facts.migrationhistory.MigrationState;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.PlanDraft;
 import io.systole.scheduler.actions.plan.Relation;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.facts.migrationhistory.MigrationState;
 import io.systole.scheduler.facts.situation.MeasuredMemory;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.List;
 import java.util.Map;
 

@@ -1,14 +1,14 @@
 package io.systole.scheduler.order.precedence;
 
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.need.Needs;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.MigrationMeta;
 import io.systole.scheduler.actions.plan.OrderFlag;
 import io.systole.scheduler.actions.plan.PlanDraft;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.need.Needs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

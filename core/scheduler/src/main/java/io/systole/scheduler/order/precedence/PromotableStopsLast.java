@@ -1,13 +1,13 @@
 package io.systole.scheduler.order.precedence;
 
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Clone;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.actions.plan.ActionPlan;
 import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.actions.plan.PlanPaths;
 import io.systole.scheduler.actions.plan.PlannedAction;
+import io.systole.scheduler.facts.inventory.Clone;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.situation.Situation;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.systole.scheduler.order.precedence;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.placement.need.ServingInstances;
 import io.systole.scheduler.actions.plan.PlanPaths;
 import io.systole.scheduler.actions.plan.PlannedAction;
+import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.need.ServingInstances;
 import java.util.List;
 import java.util.Set;
 

@@ -1,11 +1,11 @@
 package io.systole.scheduler.order.precedence;
 
 import io.systole.model.Task;
-import io.systole.scheduler.facts.constraint.Constraints;
-import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.actions.plan.ActionPlan;
 import io.systole.scheduler.actions.plan.PlanPaths;
 import io.systole.scheduler.actions.plan.PlannedAction;
+import io.systole.scheduler.facts.constraint.Constraints;
+import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.situation.Situation;
 import java.util.ArrayList;
 import java.util.Collections;

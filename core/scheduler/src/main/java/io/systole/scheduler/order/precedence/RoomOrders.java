@@ -1,12 +1,12 @@
 package io.systole.scheduler.order.precedence;
 
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.actions.plan.ActionPlan;
 import io.systole.scheduler.actions.plan.ActionView;
 import io.systole.scheduler.actions.plan.PlanPaths;
 import io.systole.scheduler.actions.plan.PlannedAction;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.situation.Situation;
 import java.util.List;
 import java.util.function.Predicate;

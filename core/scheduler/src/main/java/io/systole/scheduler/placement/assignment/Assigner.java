@@ -7,10 +7,10 @@ import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.migrationhistory.MigrationState;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.ScoreTables;
 import io.systole.scheduler.placement.decision.UtilizationLine;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.List;
 import java.util.Optional;
 

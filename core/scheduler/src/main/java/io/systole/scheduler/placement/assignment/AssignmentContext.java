@@ -1,10 +1,6 @@
 package io.systole.scheduler.placement.assignment;
 
 import io.systole.model.Role;
-import io.systole.scheduler.placement.colocation.ColocationScores;
-import io.systole.scheduler.placement.colocation.DependentPreferences;
-import io.systole.scheduler.placement.colocation.Influence;
-import io.systole.scheduler.placement.colocation.SamePlace;
 import io.systole.scheduler.facts.constraint.ColocationPartners;
 import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.inventory.Bundle;
@@ -15,10 +11,14 @@ import io.systole.scheduler.facts.inventory.Inventory;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.decision.ScoreTables;
-import io.systole.scheduler.placement.promotion.PromotionScores;
 import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.facts.transfer.RunProgress;
+import io.systole.scheduler.placement.colocation.ColocationScores;
+import io.systole.scheduler.placement.colocation.DependentPreferences;
+import io.systole.scheduler.placement.colocation.Influence;
+import io.systole.scheduler.placement.colocation.SamePlace;
+import io.systole.scheduler.placement.decision.ScoreTables;
+import io.systole.scheduler.placement.promotion.PromotionScores;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.systole.scheduler.placement.assignment;
 
 import io.systole.model.Role;
-import io.systole.scheduler.placement.colocation.PreferencePropagation.IfNoNodeLeft;
-import io.systole.scheduler.placement.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.facts.constraint.Colocation;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.placement.colocation.PreferencePropagation.IfNoNodeLeft;
+import io.systole.scheduler.placement.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.placement.decision.MergeSort;
 import io.systole.scheduler.placement.decision.ScoreLine;
 import io.systole.scheduler.placement.promotion.RoleChoice;

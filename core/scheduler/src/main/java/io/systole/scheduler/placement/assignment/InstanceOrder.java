@@ -2,11 +2,11 @@ package io.systole.scheduler.placement.assignment;
 
 import io.systole.model.LenientParser;
 import io.systole.model.Score;
-import io.systole.scheduler.placement.colocation.PreferencePropagation.IfNoNodeLeft;
-import io.systole.scheduler.placement.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.facts.constraint.Colocation;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.placement.colocation.PreferencePropagation.IfNoNodeLeft;
+import io.systole.scheduler.placement.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.placement.decision.NodeScores;
 import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
 import java.util.Comparator;

@@ -1,7 +1,6 @@
 package io.systole.scheduler.placement.assignment;
 
 import io.systole.model.Behavior;
-import io.systole.scheduler.placement.capacity.CapacityLedger;
 import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.facts.inventory.Inventory;
@@ -9,6 +8,7 @@ import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Utilization;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.capacity.CapacityLedger;
 
 /// Decides whether a running resource without stickiness or preferences should move to an equally good node that is
 /// emptier.

@@ -1,6 +1,5 @@
 package io.systole.scheduler.placement.colocation;
 
-import io.systole.scheduler.facts.situation.Situation;
 import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Score;
@@ -12,6 +11,7 @@ import io.systole.scheduler.facts.inventory.Group;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.NodeScores;
 import io.systole.scheduler.placement.decision.Placements;
 import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
@@ -289,12 +289,19 @@ public final class ColocationScores {
             // A colocation of two promoted roles restricts only the promotion, and not where the
             // instances run.
             if (!score.isInfinity() || bothPromoted) return;
-            // The score of an instance has the stickiness of its dependents. With two promoted ones, all VMs would gather on one host.
-            boolean isSettled = situation.follows(Behavior.BALANCE_CALMLY) && situation.currentNode(dependent).filter(homes::containsKey).isPresent();
+            // The score of an instance has the stickiness of its dependents. With two promoted
+            // ones, all VMs would gather on one host.
+            boolean isSettled =
+                    situation.follows(Behavior.BALANCE_CALMLY)
+                            && situation
+                                    .currentNode(dependent)
+                                    .filter(homes::containsKey)
+                                    .isPresent();
             for (Node node : scores.nodes()) {
                 Score there = homes.get(node);
                 if (there == null) scores.ban(node, Cause.COLOCATION, colocation.id());
-                else if (!isSettled || homes.size() == 1) scores.add(node, there, Cause.COLOCATION, colocation.id());
+                else if (!isSettled || homes.size() == 1)
+                    scores.add(node, there, Cause.COLOCATION, colocation.id());
             }
         }
 

@@ -1,13 +1,13 @@
 package io.systole.scheduler.placement.colocation;
 
-import io.systole.scheduler.placement.colocation.PreferencePropagation.Direction;
-import io.systole.scheduler.placement.colocation.PreferencePropagation.IfNoNodeLeft;
-import io.systole.scheduler.placement.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.facts.constraint.Colocation;
 import io.systole.scheduler.facts.constraint.ColocationPartners;
 import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.inventory.Group;
 import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.placement.colocation.PreferencePropagation.Direction;
+import io.systole.scheduler.placement.colocation.PreferencePropagation.IfNoNodeLeft;
+import io.systole.scheduler.placement.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.placement.decision.NodeScores;
 import io.systole.scheduler.placement.decision.Placements;
 

@@ -3,11 +3,11 @@ package io.systole.scheduler.placement.observe;
 import io.systole.model.LenientParser;
 import io.systole.scheduler.facts.inventory.ClusterOptions;
 import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.situation.NodeCondition;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.observe.NodeStatus.Health;
 import io.systole.scheduler.placement.observe.NodeStatus.Kind;
 import io.systole.scheduler.placement.observe.NodeStatus.State;
-import io.systole.scheduler.facts.situation.NodeCondition;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.Optional;
 
 /// Builds the displayed status of a node, a [NodeStatus], from the situation.

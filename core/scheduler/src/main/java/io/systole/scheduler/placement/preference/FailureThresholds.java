@@ -5,8 +5,8 @@ import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.inventory.ResourceDiscovery;
-import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
 import io.systole.scheduler.facts.situation.RecoveryNeed;
+import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -6,11 +6,11 @@ import io.systole.scheduler.facts.constraint.TicketEffect;
 import io.systole.scheduler.facts.inventory.Inventory;
 import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.inventory.ResourceDiscovery;
+import io.systole.scheduler.facts.situation.ScoreChange;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.Holds;
 import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
 import io.systole.scheduler.placement.decision.ScoreTables;
-import io.systole.scheduler.facts.situation.ScoreChange;
-import io.systole.scheduler.facts.situation.Situation;
 
 /// Calculates the initial score of every resource for every node, as the input of placement. Scores are added in the same order
 /// as in Pacemaker, which matters if sums reach infinity.

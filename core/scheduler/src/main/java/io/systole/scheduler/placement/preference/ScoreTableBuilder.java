@@ -5,9 +5,9 @@ import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.inventory.Inventory;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.NodeScores;
 import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.BitSet;
 import java.util.List;
 

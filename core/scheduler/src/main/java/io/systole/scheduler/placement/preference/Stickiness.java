@@ -4,8 +4,8 @@ import io.systole.model.Score;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
 import io.systole.scheduler.facts.situation.FormerHosts;
+import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
 import java.util.Map;
 
 /// Adds each resource's `resource-stickiness` to its score for the node where it runs. As in Pacemaker, it has no effect

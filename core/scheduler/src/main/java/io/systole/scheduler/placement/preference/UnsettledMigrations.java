@@ -5,9 +5,9 @@ import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.migrationhistory.MigrationState;
-import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
 import io.systole.scheduler.facts.situation.ResourceActivity;
 import io.systole.scheduler.facts.transfer.AvoidedTarget;
+import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
 
 /// Applies the state of migrations to the initial scores. A migration is *unsettled* while it is running, half done, or
 /// not yet cleaned up. Its resource is then confined to the node where it is or will arrive. A resource is also banned

@@ -6,10 +6,10 @@ import io.systole.scheduler.facts.inventory.Group;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.NodeScores;
 import io.systole.scheduler.placement.decision.Placements;
 import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.Optional;
 
 /// Reads promotion scores from node attributes. The resource agent sets them to say how suitable an instance is for the

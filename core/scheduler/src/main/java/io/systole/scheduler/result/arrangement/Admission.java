@@ -1,8 +1,8 @@
 package io.systole.scheduler.result.arrangement;
 
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Decides which [Goal]s are met. It grants them in their order for as long as a [Packing] is found. If a list of goals does not fit, it
 /// tries its halves. The work is bounded, and the result depends on nothing but the model.
@@ -39,14 +39,18 @@ final class Admission {
     Admission(RoomModel model, List<Goal> goals) {
         this.model = model;
         granted = new GrantedGoals(model);
-        var byFit = goals.stream().collect(Collectors.partitioningBy(it -> it.kind() == Goal.Kind.FITS));
+        var byFit =
+                goals.stream()
+                        .collect(Collectors.partitioningBy(it -> it.kind() == Goal.Kind.FITS));
         admit(byFit.get(false), /* isAll= */ true);
         admit(byFit.get(true), /* isAll= */ true);
         int evictions = best.map(it -> it.evicted().cardinality()).orElse(0);
         // The evictions of earlier searches may no longer be needed.
         if (evictions > 0 && !model.goals().stream().allMatch(granted::has))
             new Packer(model, granted, /* former= */ Optional.empty())
-                    .search(Math.min(evictions - 1, Effort.THOROUGH.evictions), Effort.THOROUGH.steps)
+                    .search(
+                            Math.min(evictions - 1, Effort.THOROUGH.evictions),
+                            Effort.THOROUGH.steps)
                     .ifPresent(it -> best = Optional.of(it));
     }
 
@@ -54,9 +58,13 @@ final class Admission {
         List<Goal> goals = wanted.stream().filter(it -> !granted.has(it)).toList();
         if (goals.isEmpty()) return;
         var packer = new Packer(model, granted.with(goals), best);
-        int evictions = goals.getFirst().kind() == Goal.Kind.FITS ? 0 : MAX_EVICTIONS - best.map(it -> it.evicted().cardinality()).orElse(0);
+        int evictions =
+                goals.getFirst().kind() == Goal.Kind.FITS
+                        ? 0
+                        : MAX_EVICTIONS - best.map(it -> it.evicted().cardinality()).orElse(0);
         Effort effort = effortFor(goals, isAll);
-        Optional<Packing> found = packer.search(Math.min(evictions, effort.evictions), effort.steps);
+        Optional<Packing> found =
+                packer.search(Math.min(evictions, effort.evictions), effort.steps);
         steps += packer.steps();
         if (found.isPresent()) {
             best = found;

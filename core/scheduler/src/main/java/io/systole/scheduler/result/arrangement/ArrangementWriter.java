@@ -1,17 +1,17 @@
 package io.systole.scheduler.result.arrangement;
 
-import io.systole.scheduler.placement.decision.DirectedMove.Fate;
 import io.systole.model.Role;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.Arrangement;
 import io.systole.scheduler.placement.decision.BanReason;
 import io.systole.scheduler.placement.decision.DirectedMove;
+import io.systole.scheduler.placement.decision.DirectedMove.Fate;
 import io.systole.scheduler.placement.decision.Holds;
 import io.systole.scheduler.result.replanning.PlanReview;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -63,7 +63,8 @@ final class ArrangementWriter {
         var analysis = review.analysis();
         Fate fate;
         if (analysis.memory().overfilling().contains(resource.id())) fate = Fate.OVERFILLING;
-        else if (review.assignment().node(resource).isEmpty() || !review.situation().isServing(resource)) fate = Fate.DOWN;
+        else if (review.assignment().node(resource).isEmpty()
+                || !review.situation().isServing(resource)) fate = Fate.DOWN;
         else if (analysis.interrupts(resource)) fate = Fate.INTERRUPTED;
         else fate = analysis.starts(resource) ? Fate.CROWDING : Fate.DETAINED;
         return new DirectedMove.Spares(resource, fate);

@@ -2,8 +2,6 @@ package io.systole.scheduler.result.arrangement;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
-import io.systole.scheduler.result.arrangement.Goal.Loss;
-import io.systole.scheduler.placement.capacity.CapacityLedger;
 import io.systole.scheduler.facts.constraint.Colocation;
 import io.systole.scheduler.facts.constraint.Ordering;
 import io.systole.scheduler.facts.inventory.Clone;
@@ -12,16 +10,18 @@ import io.systole.scheduler.facts.inventory.OnDrain;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.inventory.Utilization;
-import io.systole.scheduler.placement.need.Need;
-import io.systole.scheduler.result.outage.Interruption;
-import io.systole.scheduler.result.outage.InterruptionCause;
+import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.capacity.CapacityLedger;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.BanReason;
 import io.systole.scheduler.placement.decision.Holds;
 import io.systole.scheduler.placement.decision.NodeScores;
 import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
+import io.systole.scheduler.placement.need.Need;
+import io.systole.scheduler.result.arrangement.Goal.Loss;
+import io.systole.scheduler.result.outage.Interruption;
+import io.systole.scheduler.result.outage.InterruptionCause;
 import io.systole.scheduler.result.replanning.PlanReview;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -103,7 +103,11 @@ final class ClaimReader {
                         .thenComparingDouble(it ->
                                 it.kind() == Goal.Kind.LEAVES
                                         ? shares[it.claim().index]
-                                        : loads.share(it.claim().size)));
+                                        : Math.max(
+                                                loads.share(it.claim().size),
+                                                it.claim().partners.isEmpty()
+                                                        ? 0
+                                                        : shares[it.claim().index])));
     }
 
     // ---- Amounts and hosts.
@@ -300,8 +304,12 @@ final class ClaimReader {
             for (Primitive it : needed.primitives()) {
                 Claim other = Objects.requireNonNull(byResource.get(it));
                 if (other == claim) continue;
-                // What has been running without its dependency can go on. Only a VM outlives its failure.
-                if (!claim.isServing || other.isServing || (!resource.isVm() && situation.of(it).isActive())) claim.needs.add(other);
+                // What has been running without its dependency can go on. Only a VM outlives its
+                // failure.
+                if (!claim.isServing
+                        || other.isServing
+                        || (!resource.isVm() && situation.of(it).isActive()))
+                    claim.needs.add(other);
                 if (isLocal) claim.partners.add(other);
             }
             return;
@@ -370,7 +378,12 @@ final class ClaimReader {
                 review.analysis().starts(resource)
                         || (situation.of(resource).isActive() && !isInterrupted);
         if (!claim.isFixed && situation.memory().counts() && isVm)
-            add(claim, Goal.Kind.FITS, resource, claim.mayStay ? Loss.OVERFILLS_NEEDLESSLY : Loss.OVERFILLS, !overfilling.contains(resource.id()));
+            add(
+                    claim,
+                    Goal.Kind.FITS,
+                    resource,
+                    claim.mayStay ? Loss.OVERFILLS_NEEDLESSLY : Loss.OVERFILLS,
+                    !overfilling.contains(resource.id()));
         if (!situation.isServing(resource)) {
             if (claim.isFixed && !runs) return;
             add(
@@ -407,7 +420,9 @@ final class ClaimReader {
                     Goal.Kind.LEAVES,
                     resource,
                     restartsToLeave ? Loss.STOPS_FOR_DRAIN : Loss.STAYS,
-                    runs && !assignment.isOn(resource, home) && !overfilling.contains(resource.id()));
+                    runs
+                            && !assignment.isOn(resource, home)
+                            && !overfilling.contains(resource.id()));
     }
 
     /// Whether others have taken its room there, or have drawn its score below zero, as a dependent does that must avoid the node for now.
@@ -418,7 +433,8 @@ final class ClaimReader {
                 && scores.contributions(node).stream()
                         .anyMatch(it ->
                                 it.cause() == Cause.CAPACITY
-                                        || (it.cause() == Cause.PARTNER && it.amount().isNegative()));
+                                        || (it.cause() == Cause.PARTNER
+                                                && it.amount().isNegative()));
     }
 
     /// Whether a drain, a ban, a pin or a partner calls the resource away from its host.

@@ -1,18 +1,19 @@
 package io.systole.scheduler.result.arrangement;
 
-import java.util.Objects;
-import java.util.EnumMap;
-import java.util.Map;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /// A set of [Goal]s, with all that follows from them: what runs needs its dependencies, and what keeps running needs them without a break.
 final class GrantedGoals {
     private final RoomModel model;
+
     /// The claims for which each kind is granted.
     private final Map<Goal.Kind, BitSet> claims = new EnumMap<>(Goal.Kind.class);
 

@@ -1,23 +1,24 @@
 package io.systole.scheduler.result.arrangement;
 
-import java.util.stream.Stream;
-import java.util.function.Predicate;
 import io.systole.scheduler.actions.plan.PlannedAction;
-import java.util.HashSet;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.result.outage.ImpactAnalysis;
+import io.systole.scheduler.facts.situation.FormerHosts;
 import io.systole.scheduler.placement.decision.Arrangement;
 import io.systole.scheduler.placement.decision.Holds;
 import io.systole.scheduler.placement.decision.RoomProof;
+import io.systole.scheduler.result.outage.ImpactAnalysis;
 import io.systole.scheduler.result.replanning.PlanReview;
-import io.systole.scheduler.facts.situation.FormerHosts;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Searches for an [Arrangement] that loses less than a plan: in which a VM that lacks a place runs, or a drained host is emptied.
 ///
@@ -46,15 +47,42 @@ public final class RoomSearch {
     public Optional<Arrangement> next() {
         if (model.goals().stream().allMatch(Goal::isMetAlready)
                 && review.analysis().makingRoom().isEmpty()) return Optional.empty();
-        var goals = new ArrayList<>(model.goals());
-        var modest = new HashSet<>(goals.stream().filter(it -> mayBeMetUnseen(it) || isExcludedService(it)).toList());
-        goals.sort(Comparator.comparing(modest::contains));
-        if (keepsGains) goals.sort(Comparator.comparing(it -> !it.isMetAlready()));
-        last = new Admission(model, goals).packing();
+        last = admit(/* favoured= */ Set.of());
+        // Two that share a host may be worth the room of one that is smaller than both together.
+        Optional<Packing> other = last.flatMap(this::partnersLeftOut).flatMap(this::admit);
+        if (other.isPresent() && gainer(other.get()::meets, last.orElseThrow()::meets).isPresent())
+            last = other;
         return last.flatMap(packing ->
                 beneficiary(packing)
                         .map(it ->
                                 new ArrangementWriter(review, reader, model, packing, it).write()));
+    }
+
+    /// @param favoured these come first among their equals
+    private Optional<Packing> admit(Set<Claim> favoured) {
+        var goals = new ArrayList<>(model.goals());
+        goals.sort(
+                Comparator.comparing(Goal::weight, Goal.Weight.GREATEST_FIRST)
+                        .thenComparing(it -> !favoured.contains(it.claim())));
+        var modest =
+                new HashSet<>(
+                        goals.stream()
+                                .filter(it -> mayBeMetUnseen(it) || isExcludedService(it))
+                                .toList());
+        goals.sort(Comparator.comparing(modest::contains));
+        if (keepsGains) goals.sort(Comparator.comparing(it -> !it.isMetAlready()));
+        return new Admission(model, goals).packing();
+    }
+
+    private Optional<Set<Claim>> partnersLeftOut(Packing packing) {
+        return model.goals().stream()
+                .filter(it ->
+                        !packing.meets(it) && !it.claim().partners.isEmpty() && !mayBeMetUnseen(it))
+                .map(Goal::claim)
+                .findFirst()
+                .map(it ->
+                        Stream.concat(Stream.of(it), it.partners.stream())
+                                .collect(Collectors.toSet()));
     }
 
     /// Whether the resource only seems to be down, as after its clean-up. Nothing gives way to it before its probes have answered.
@@ -72,43 +100,55 @@ public final class RoomSearch {
         return !goal.isMetAlready()
                 && goal.weight().equals(new Goal.Weight(0, Goal.Loss.SERVICE_STAYS_DOWN))
                 && model.declared() == 0
-                && Stream.concat(Stream.of(goal.claim()), goal.claim().partners.stream()).anyMatch(it -> !it.rivals.isEmpty());
+                && Stream.concat(Stream.of(goal.claim()), goal.claim().partners.stream())
+                        .anyMatch(it -> !it.rivals.isEmpty());
     }
 
     /// Returns a proof that the resource can't get what it lacks in the plan, beside all that the others have and that is no less important.
     public Optional<RoomProof> disprove(Primitive resource) {
         Predicate<Goal> isOwn = it -> it.claim().resource.equals(Optional.of(resource));
-        Goal lacking = model.goals().stream().filter(isOwn).filter(it -> !it.isMetAlready()).findFirst().orElse(null);
+        Goal lacking =
+                model.goals().stream()
+                        .filter(isOwn)
+                        .filter(it -> !it.isMetAlready())
+                        .findFirst()
+                        .orElse(null);
         if (lacking == null) return Optional.empty();
         List<Goal> goals =
                 model.goals().stream()
                         .filter(isOwn.or(Goal::isMetAlready))
-                        .filter(it -> Goal.Weight.GREATEST_FIRST.compare(it.weight(), lacking.weight()) <= 0)
+                        .filter(it ->
+                                Goal.Weight.GREATEST_FIRST.compare(it.weight(), lacking.weight())
+                                        <= 0)
                         .toList();
         return new Packer(
                         model, new GrantedGoals(model).with(goals), /* former= */ Optional.empty())
                 .shortage();
     }
 
-    /// Compares the goals of each weight, the greatest first. If the packing is the first to meet more, or meets as many with fewer
-    /// migrations, returns a resource that gains.
+    /// Compares the goals of each weight, the greatest first. If `these` are the first to have more, returns one that the `others` lack.
+    private Optional<Goal> gainer(Predicate<Goal> these, Predicate<Goal> others) {
+        return model.goals().stream()
+                .collect(
+                        Collectors.groupingBy(
+                                Goal::weight, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(it -> count(it, these) != count(it, others))
+                .findFirst()
+                .filter(it -> count(it, these) > count(it, others))
+                .flatMap(it -> it.stream().filter(these.and(others.negate())).findFirst());
+    }
+
+    private static long count(List<Goal> goals, Predicate<Goal> which) {
+        return goals.stream().filter(which).count();
+    }
+
+    /// If the packing is better than the plan, or as good with fewer migrations, returns a resource that gains.
     private Optional<Primitive> beneficiary(Packing packing) {
-        var byWeight =
-                model.goals().stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        Goal::weight, LinkedHashMap::new, Collectors.toList()));
-        for (List<Goal> goals : byWeight.values()) {
-            long gain =
-                    goals.stream().filter(packing::meets).count()
-                            - goals.stream().filter(Goal::isMetAlready).count();
-            if (gain < 0) return Optional.empty();
-            if (gain > 0)
-                return goals.stream()
-                        .filter(it -> packing.meets(it) && !it.isMetAlready())
-                        .map(it -> resourceOf(it.claim()))
-                        .findFirst();
-        }
+        Optional<Goal> gain = gainer(packing::meets, Goal::isMetAlready);
+        if (gain.isPresent() || gainer(Goal::isMetAlready, packing::meets).isPresent())
+            return gain.map(it -> resourceOf(it.claim()));
         // A mere preference may still push others aside.
         return model.goals().stream()
                 .filter(it -> it.kind() == Goal.Kind.LEAVES || !it.claim().mayStay)

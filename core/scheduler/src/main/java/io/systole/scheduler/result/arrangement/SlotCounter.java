@@ -1,7 +1,7 @@
 package io.systole.scheduler.result.arrangement;
 
-import java.util.ArrayList;
 import io.systole.scheduler.placement.decision.RoomProof;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;

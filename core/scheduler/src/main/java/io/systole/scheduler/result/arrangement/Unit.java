@@ -43,7 +43,9 @@ final class Unit {
         anchor = place;
         staying = placed;
         isResident = placed == claims.size();
-        mustFit = claims.stream().allMatch(it -> it.mayStay) || claims.stream().anyMatch(it -> granted.has(it, Goal.Kind.FITS));
+        mustFit =
+                claims.stream().allMatch(it -> it.mayStay)
+                        || claims.stream().anyMatch(it -> granted.has(it, Goal.Kind.FITS));
         if (!isResident && rivals.stream().anyMatch(claims::contains)) hosts.clear();
     }
 

@@ -1,15 +1,15 @@
 package io.systole.scheduler.result.ban;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.facts.hostfact.StartBans;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.BanReason;
 import io.systole.scheduler.placement.decision.Holds;
-import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.result.replanning.PlanRestrictions;
 import io.systole.scheduler.result.replanning.PlanReview;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -3,10 +3,10 @@ package io.systole.scheduler.result.ban;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.placement.need.Need;
-import io.systole.scheduler.placement.need.Needs;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.BanReason;
+import io.systole.scheduler.placement.need.Need;
+import io.systole.scheduler.placement.need.Needs;
 import java.util.Optional;
 
 /// Rejects a target node if the resource must run with a cloned group, and a member of that group does not run on the node.

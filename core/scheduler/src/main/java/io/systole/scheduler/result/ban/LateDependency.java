@@ -1,13 +1,13 @@
 package io.systole.scheduler.result.ban;
 
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.placement.need.Needs;
-import io.systole.scheduler.result.outage.ImpactAnalysis;
-import io.systole.scheduler.placement.decision.BanReason;
 import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.actions.plan.PlannedInput;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.placement.decision.BanReason;
+import io.systole.scheduler.placement.need.Needs;
+import io.systole.scheduler.result.outage.ImpactAnalysis;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -4,6 +4,7 @@ import io.systole.scheduler.facts.constraint.Colocation;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.BanReason;
 import io.systole.scheduler.placement.decision.FixedPlacement;
@@ -12,7 +13,6 @@ import io.systole.scheduler.placement.decision.Holds;
 import io.systole.scheduler.result.replanning.PlanRestrictions;
 import io.systole.scheduler.result.replanning.PlanReview;
 import io.systole.scheduler.result.replanning.RunningResources;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
 

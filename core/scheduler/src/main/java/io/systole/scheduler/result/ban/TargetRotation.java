@@ -1,13 +1,13 @@
 package io.systole.scheduler.result.ban;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.result.outage.ImpactAnalysis;
+import io.systole.scheduler.facts.transfer.AvoidedTarget;
 import io.systole.scheduler.placement.decision.BanReason;
 import io.systole.scheduler.placement.decision.Holds;
-import io.systole.scheduler.actions.plan.PlannedAction;
-import io.systole.scheduler.facts.transfer.AvoidedTarget;
+import io.systole.scheduler.result.outage.ImpactAnalysis;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,15 +1,15 @@
 package io.systole.scheduler.result.ban;
 
+import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.facts.hostfact.UnfitHosts;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.result.outage.Interruption;
 import io.systole.scheduler.placement.decision.BanReason;
 import io.systole.scheduler.placement.decision.Hold;
 import io.systole.scheduler.placement.decision.Hold.Strength;
 import io.systole.scheduler.placement.decision.HoldReason;
 import io.systole.scheduler.placement.decision.Holds;
-import io.systole.scheduler.actions.plan.MoveKind;
+import io.systole.scheduler.result.outage.Interruption;
 import io.systole.scheduler.result.replanning.PlanRestrictions;
 import io.systole.scheduler.result.replanning.PlanReview;
 import java.util.ArrayList;

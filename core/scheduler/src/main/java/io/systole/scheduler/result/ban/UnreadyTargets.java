@@ -1,9 +1,9 @@
 package io.systole.scheduler.result.ban;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.placement.decision.Holds;
-import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.result.replanning.PlanRestrictions;
 import io.systole.scheduler.result.replanning.PlanReview;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.systole.scheduler.result.explain;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.ActionPlan;
+import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.constraint.ConstraintIndex;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.actions.plan.ActionPlan;
-import io.systole.scheduler.actions.plan.PlannedAction;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

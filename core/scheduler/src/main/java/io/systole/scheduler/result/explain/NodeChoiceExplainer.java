@@ -1,8 +1,8 @@
 package io.systole.scheduler.result.explain;
 
-import io.systole.scheduler.result.explain.WhyNot.Verdict;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
+import io.systole.scheduler.result.explain.WhyNot.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

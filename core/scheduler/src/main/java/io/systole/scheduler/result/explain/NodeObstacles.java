@@ -1,6 +1,5 @@
 package io.systole.scheduler.result.explain;
 
-import io.systole.scheduler.placement.decision.DirectedMove;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Score;
@@ -14,6 +13,7 @@ import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.BanReason;
+import io.systole.scheduler.placement.decision.DirectedMove;
 import io.systole.scheduler.placement.decision.Holds;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,13 +1,13 @@
 package io.systole.scheduler.result.explain;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.placement.need.ReplicationFinder;
-import io.systole.scheduler.result.outage.ImpactAnalysis;
-import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.facts.storage.Replication;
+import io.systole.scheduler.placement.need.ReplicationFinder;
+import io.systole.scheduler.result.outage.ImpactAnalysis;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -18,17 +18,23 @@ final class CrowdedResidents {
         var situation = review.situation();
         Primitive crowdedOut =
                 review.analysis().interruptions().stream()
-                        .filter(it -> it.hasNoPlace() && review.assignment().of(it.from()).isUsable())
+                        .filter(it ->
+                                it.hasNoPlace() && review.assignment().of(it.from()).isUsable())
                         .map(Interruption::resource)
-                        .filter(it -> found.fixedPlacements().stream().anyMatch(fixed -> fixed.resource() == it))
+                        .filter(it ->
+                                found.fixedPlacements().stream()
+                                        .anyMatch(fixed -> fixed.resource() == it))
                         .findFirst()
                         .orElse(null);
-        if (crowdedOut == null || !situation.countsCapacity() || review.holds().inPlace().isEmpty()) return found;
+        if (crowdedOut == null || !situation.countsCapacity() || review.holds().inPlace().isEmpty())
+            return found;
         var purpose = new DirectedMove.Spares(crowdedOut, DirectedMove.Fate.INTERRUPTED);
         var stays = new ArrayList<DirectedMove>();
         for (Node node : situation.nodes())
             for (Primitive it : situation.runningOn(node))
-                if (!it.utilization().isEmpty() && review.assignment().of(node).isUsable() && review.running().staysOn(it, node, review.assignment()))
+                if (!it.utilization().isEmpty()
+                        && review.assignment().of(node).isUsable()
+                        && review.running().staysOn(it, node, review.assignment()))
                     stays.add(new DirectedMove(it, node, purpose));
         return found.withFixedPlacements(stays);
     }

@@ -1,19 +1,19 @@
 package io.systole.scheduler.result.hold;
 
+import io.systole.scheduler.actions.plan.Deadlock;
+import io.systole.scheduler.actions.plan.DeadlockDetector;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.result.outage.ArrivalConflicts;
-import io.systole.scheduler.result.outage.ImpactAnalysis;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.FixedPlacement;
 import io.systole.scheduler.placement.decision.Hold;
 import io.systole.scheduler.placement.decision.HoldReason;
 import io.systole.scheduler.placement.decision.Holds;
-import io.systole.scheduler.actions.plan.Deadlock;
-import io.systole.scheduler.actions.plan.DeadlockDetector;
+import io.systole.scheduler.result.outage.ArrivalConflicts;
+import io.systole.scheduler.result.outage.ImpactAnalysis;
 import io.systole.scheduler.result.replanning.AvailableNodes;
 import io.systole.scheduler.result.replanning.PlanRestrictions;
 import io.systole.scheduler.result.replanning.PlanReview;
 import io.systole.scheduler.result.replanning.RunningResources;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,23 +1,23 @@
 package io.systole.scheduler.result.hold;
 
-import java.util.Optional;
 import io.systole.cib.status.ForeignGuest;
+import io.systole.scheduler.facts.constraint.ConstraintIndex;
+import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Hold;
+import io.systole.scheduler.placement.decision.Holds;
+import io.systole.scheduler.placement.need.Needs;
 import io.systole.scheduler.result.ban.BannedStarts;
 import io.systole.scheduler.result.ban.PlacementBans;
 import io.systole.scheduler.result.ban.UnfitTargets;
 import io.systole.scheduler.result.ban.UnreadyTargets;
 import io.systole.scheduler.result.ban.UnrecoveredInstance;
-import io.systole.scheduler.facts.constraint.ConstraintIndex;
-import io.systole.scheduler.placement.need.Needs;
 import io.systole.scheduler.result.outage.ImpactAnalysis;
-import io.systole.scheduler.placement.decision.Hold;
-import io.systole.scheduler.placement.decision.Holds;
 import io.systole.scheduler.result.replanning.PlanRestrictions;
 import io.systole.scheduler.result.replanning.PlanReview;
 import io.systole.scheduler.result.replanning.RunningResources;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Decides which resources are held on their nodes, so that a new plan interrupts nothing without consent. Under `continuity`,
 /// `ReplanningLoop` calls it after each plan and plans again with the result.

@@ -1,24 +1,24 @@
 package io.systole.scheduler.result.hold;
 
-import java.util.Optional;
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.ActionPlan;
+import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.migrationhistory.InconclusiveChange;
 import io.systole.scheduler.facts.migrationhistory.MigrationState;
-import io.systole.scheduler.placement.need.ServingInstances;
-import io.systole.scheduler.result.outage.ImpactAnalysis;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.BanReason;
 import io.systole.scheduler.placement.decision.Hold;
 import io.systole.scheduler.placement.decision.HoldReason;
 import io.systole.scheduler.placement.decision.Holds;
-import io.systole.scheduler.actions.plan.ActionPlan;
-import io.systole.scheduler.actions.plan.PlannedAction;
-import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.need.ServingInstances;
+import io.systole.scheduler.result.outage.ImpactAnalysis;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Releases the holds that would keep a node from shutting down forever.

@@ -1,9 +1,9 @@
 package io.systole.scheduler.result.hold;
 
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.result.outage.Interruption;
 import io.systole.scheduler.placement.decision.Hold;
 import io.systole.scheduler.placement.decision.HoldReason;
+import io.systole.scheduler.result.outage.Interruption;
 import io.systole.scheduler.result.replanning.PlanRestrictions;
 import io.systole.scheduler.result.replanning.PlanReview;
 import java.util.Optional;

@@ -3,13 +3,13 @@ package io.systole.scheduler.result.hold;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.migrationhistory.InconclusiveChange;
-import io.systole.scheduler.result.outage.Interruption;
-import io.systole.scheduler.result.outage.InterruptionCause;
+import io.systole.scheduler.facts.situation.ResourceActivity;
 import io.systole.scheduler.placement.decision.Hold.Strength;
 import io.systole.scheduler.placement.decision.HoldReason;
+import io.systole.scheduler.result.outage.Interruption;
+import io.systole.scheduler.result.outage.InterruptionCause;
 import io.systole.scheduler.result.replanning.PlanRestrictions;
 import io.systole.scheduler.result.replanning.PlanReview;
-import io.systole.scheduler.facts.situation.ResourceActivity;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -1,10 +1,10 @@
 package io.systole.scheduler.result.hold;
 
+import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.facts.constraint.Colocation;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.placement.decision.DirectedMove;
-import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.result.replanning.AvailableNodes;
 import io.systole.scheduler.result.replanning.PlanReview;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.systole.scheduler.result.outage;
 import io.systole.scheduler.facts.constraint.ConstraintIndex;
 import io.systole.scheduler.facts.constraint.OnMove;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.result.outage.Interruption.Cause;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.result.outage.Interruption.Cause;
 
 /// Decides whether a setting or a request allows the interruption of a resource.
 ///

@@ -1,7 +1,8 @@
 package io.systole.scheduler.result.outage;
 
 import io.systole.model.Role;
-import io.systole.scheduler.placement.capacity.CapacityLedger;
+import io.systole.scheduler.actions.plan.ActionPlan;
+import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.facts.constraint.ConstraintIndex;
 import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.constraint.TicketEffect;
@@ -14,15 +15,14 @@ import io.systole.scheduler.facts.inventory.OnDrain;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Requires;
 import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.facts.situation.NodeCondition;
+import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.capacity.CapacityLedger;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.BanReason;
 import io.systole.scheduler.placement.decision.DirectedMove;
 import io.systole.scheduler.placement.decision.FixedPlacement;
 import io.systole.scheduler.placement.decision.Holds;
-import io.systole.scheduler.actions.plan.ActionPlan;
-import io.systole.scheduler.actions.plan.MoveKind;
-import io.systole.scheduler.facts.situation.NodeCondition;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,18 +1,17 @@
 package io.systole.scheduler.result.outage;
 
-import java.util.stream.Stream;
 import io.systole.model.Task;
-import io.systole.scheduler.placement.capacity.Inseparables;
 import io.systole.scheduler.facts.hostfact.MemoryShortfall;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
-import io.systole.scheduler.placement.decision.Hold;
-import io.systole.scheduler.placement.decision.HoldReason;
 import io.systole.scheduler.facts.situation.MeasuredMemory;
 import io.systole.scheduler.facts.situation.NodeCondition;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.capacity.Inseparables;
+import io.systole.scheduler.placement.decision.Hold;
+import io.systole.scheduler.placement.decision.HoldReason;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Compares the starts and migrations of a plan with the [MeasuredMemory] of their hosts.
 public final class MemoryReview {
@@ -59,7 +59,10 @@ public final class MemoryReview {
         List<Primitive> voluntary =
                 analysis.migrating().stream()
                         .filter(it -> arrivals.containsKey(it) && canWait(it))
-                        .sorted(Comparator.comparing((Primitive it) -> !analysis.assignment().holds().isDirected(it)).thenComparingLong(it -> -memory.size(it)))
+                        .sorted(
+                                Comparator.comparing((Primitive it) ->
+                                                !analysis.assignment().holds().isDirected(it))
+                                        .thenComparingLong(it -> -memory.size(it)))
                         .toList();
         Map<Node, Long> free = freeBeside(it -> !voluntary.contains(it));
         var holds = new ArrayList<Hold>();
@@ -137,7 +140,10 @@ public final class MemoryReview {
 
     /// Returns the ids of the VMs that arrive where they don't fit, if only until another has left.
     public List<String> overfilling() {
-        return Stream.concat(holds().stream().map(it -> it.resource().id()), overfills().stream().flatMap(it -> it.vms().stream())).toList();
+        return Stream.concat(
+                        holds().stream().map(it -> it.resource().id()),
+                        overfills().stream().flatMap(it -> it.vms().stream()))
+                .toList();
     }
 
     private Map<Node, Long> freeBeside(Predicate<Primitive> isCounted) {

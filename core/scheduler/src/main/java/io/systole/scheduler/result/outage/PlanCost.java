@@ -2,11 +2,11 @@ package io.systole.scheduler.result.outage;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.PlanPaths;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.placement.need.ServingInstances;
-import io.systole.scheduler.actions.plan.PlanPaths;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

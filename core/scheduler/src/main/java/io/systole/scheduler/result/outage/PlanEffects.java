@@ -2,14 +2,14 @@ package io.systole.scheduler.result.outage;
 
 import io.systole.model.Task;
 import io.systole.model.TaskName;
-import io.systole.scheduler.placement.capacity.CapacityLedger;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.actions.plan.ActionPlan;
 import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.actions.plan.PlannedAction;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.capacity.CapacityLedger;
+import io.systole.scheduler.placement.decision.Assignment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -2,16 +2,16 @@ package io.systole.scheduler.result.outage;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
-import io.systole.scheduler.placement.capacity.CapacityLedger;
+import io.systole.scheduler.actions.plan.MoveKind;
 import io.systole.scheduler.facts.constraint.Colocation;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
+import io.systole.scheduler.facts.situation.NodeCondition;
+import io.systole.scheduler.placement.capacity.CapacityLedger;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.Hold;
 import io.systole.scheduler.placement.decision.HoldReason;
-import io.systole.scheduler.actions.plan.MoveKind;
-import io.systole.scheduler.facts.situation.NodeCondition;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 

@@ -1,9 +1,9 @@
 package io.systole.scheduler.result.recovery;
 
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.result.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.decision.Hold;
 import io.systole.scheduler.placement.decision.HoldReason;
+import io.systole.scheduler.result.outage.ImpactAnalysis;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,17 +1,17 @@
 package io.systole.scheduler.result.recovery;
 
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.ActionPlan;
 import io.systole.scheduler.actions.plan.PlanPaths;
 import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.actions.plan.PlannedInput;
-import io.systole.scheduler.order.precedence.Recoveries;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.service.ServiceHealth;
 import io.systole.scheduler.facts.service.ServiceWait;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.order.precedence.Recoveries;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,11 +2,11 @@ package io.systole.scheduler.result.recovery;
 
 import io.systole.model.Interval;
 import io.systole.model.Task;
-import io.systole.scheduler.facts.inventory.Node;
-import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.actions.plan.ActionPlan;
 import io.systole.scheduler.actions.plan.PlanPaths;
 import io.systole.scheduler.actions.plan.PlannedAction;
+import io.systole.scheduler.facts.inventory.Node;
+import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.service.BootWait;
 import io.systole.scheduler.facts.service.ServiceHealth;
 import io.systole.scheduler.facts.situation.Situation;

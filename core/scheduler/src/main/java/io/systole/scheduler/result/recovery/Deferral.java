@@ -1,13 +1,13 @@
 package io.systole.scheduler.result.recovery;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.ActionPlan;
+import io.systole.scheduler.actions.plan.PlanPaths;
+import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.result.outage.ImpactAnalysis;
 import io.systole.scheduler.result.outage.Interruption;
 import io.systole.scheduler.result.outage.InterruptionCause;
-import io.systole.scheduler.actions.plan.ActionPlan;
-import io.systole.scheduler.actions.plan.PlanPaths;
-import io.systole.scheduler.actions.plan.PlannedAction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

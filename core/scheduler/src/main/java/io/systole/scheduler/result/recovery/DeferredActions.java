@@ -2,13 +2,13 @@ package io.systole.scheduler.result.recovery;
 
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.model.Task;
-import io.systole.scheduler.result.outage.ImpactAnalysis;
 import io.systole.scheduler.actions.plan.ActionPlan;
 import io.systole.scheduler.actions.plan.PlanPaths;
 import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.service.BootWait;
 import io.systole.scheduler.facts.service.ServiceWait;
 import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.result.outage.ImpactAnalysis;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

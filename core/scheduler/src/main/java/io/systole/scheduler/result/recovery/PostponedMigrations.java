@@ -1,14 +1,14 @@
 package io.systole.scheduler.result.recovery;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
-import io.systole.scheduler.result.outage.ImpactAnalysis;
-import io.systole.scheduler.placement.decision.Hold;
-import io.systole.scheduler.placement.decision.HoldReason;
-import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.facts.transfer.UrgentWork;
+import io.systole.scheduler.placement.decision.Hold;
+import io.systole.scheduler.placement.decision.HoldReason;
+import io.systole.scheduler.result.outage.ImpactAnalysis;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,19 +1,19 @@
 package io.systole.scheduler.result.recovery;
 
 import io.systole.model.Task;
+import io.systole.scheduler.actions.plan.ActionPlan;
+import io.systole.scheduler.actions.plan.MoveKind;
+import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Group;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.migrationhistory.MigrationState;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.need.Need;
 import io.systole.scheduler.placement.need.Needs;
 import io.systole.scheduler.result.outage.ImpactAnalysis;
-import io.systole.scheduler.actions.plan.ActionPlan;
-import io.systole.scheduler.actions.plan.MoveKind;
-import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.result.replanning.RunningResources;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

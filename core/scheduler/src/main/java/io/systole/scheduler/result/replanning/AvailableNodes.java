@@ -1,6 +1,5 @@
 package io.systole.scheduler.result.replanning;
 
-import io.systole.scheduler.placement.capacity.CapacityLedger;
 import io.systole.scheduler.facts.constraint.Colocation;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Group;
@@ -8,9 +7,10 @@ import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.inventory.Resource;
 import io.systole.scheduler.facts.inventory.Utilization;
+import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.capacity.CapacityLedger;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.ScoreContribution.Cause;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.systole.scheduler.result.replanning;
 
 import io.systole.scheduler.facts.constraint.ConstraintIndex;
+import io.systole.scheduler.facts.situation.Situation;
+import io.systole.scheduler.placement.decision.Assignment;
+import io.systole.scheduler.placement.decision.Holds;
 import io.systole.scheduler.placement.need.Needs;
 import io.systole.scheduler.placement.need.ServingInstances;
 import io.systole.scheduler.result.outage.ImpactAnalysis;
-import io.systole.scheduler.placement.decision.Assignment;
-import io.systole.scheduler.placement.decision.Holds;
-import io.systole.scheduler.facts.situation.Situation;
 
 /// The input of one round of replanning: the last plan with its interruptions (`analysis`), and the facts about the
 /// cluster. The rules in `hold` and `ban` derive the [PlanRestrictions] for the next plan from it.

@@ -6,12 +6,12 @@ import io.systole.scheduler.facts.constraint.Constraints;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.migrationhistory.MigrationState;
+import io.systole.scheduler.facts.situation.ResourceActivity;
+import io.systole.scheduler.facts.situation.Situation;
 import io.systole.scheduler.placement.decision.Assignment;
 import io.systole.scheduler.placement.decision.Hold;
 import io.systole.scheduler.placement.decision.Hold.Strength;
 import io.systole.scheduler.placement.decision.HoldReason;
-import io.systole.scheduler.facts.situation.ResourceActivity;
-import io.systole.scheduler.facts.situation.Situation;
 import java.util.Set;
 
 /// Answers the queries that hold rules have about a running resource: whether and where it can be held, and what it is colocated

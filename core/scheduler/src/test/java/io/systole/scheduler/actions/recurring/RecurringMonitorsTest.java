@@ -4,9 +4,9 @@ import static io.systole.clusters.SmallCluster.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.clusters.SmallCluster;
-import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.actions.plan.Action;
 import io.systole.scheduler.actions.plan.Sheet;
+import io.systole.scheduler.facts.inventory.Primitive;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
