@@ -2,7 +2,6 @@ package io.systole.scheduler.result.arrangement;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Decides which [Goal]s are met. It grants them in their order for as long as a [Packing] is found. If a list of goals does not fit, it
 /// tries its halves. The work is bounded, and the result depends on nothing but the model.
@@ -39,11 +38,8 @@ final class Admission {
     Admission(RoomModel model, List<Goal> goals) {
         this.model = model;
         granted = new GrantedGoals(model);
-        var byFit =
-                goals.stream()
-                        .collect(Collectors.partitioningBy(it -> it.kind() == Goal.Kind.FITS));
-        admit(byFit.get(false), /* isAll= */ true);
-        admit(byFit.get(true), /* isAll= */ true);
+        admit(goals.stream().filter(it -> it.kind() != Goal.Kind.FITS).toList(), /* isAll= */ true);
+        admit(goals.stream().filter(it -> it.kind() == Goal.Kind.FITS).toList(), /* isAll= */ true);
         int evictions = best.map(it -> it.evicted().cardinality()).orElse(0);
         // The evictions of earlier searches may no longer be needed.
         if (evictions > 0 && !model.goals().stream().allMatch(granted::has))
