@@ -76,7 +76,7 @@ final class Tables {
                     recovery     | inventory transfer migrationhistory service situation constraint decision need plan precedence outage replanning storage hostfact
                     ban          | inventory transfer migrationhistory hostfact situation constraint decision need plan outage replanning
                     hold         | inventory transfer migrationhistory situation constraint decision need plan outage replanning ban storage
-                    arrangement  | inventory situation constraint decision need capacity promotion plan outage replanning
+                    arrangement  | inventory hostfact situation constraint decision need capacity promotion plan outage replanning
                     explain      | inventory transfer migrationhistory hostfact service alarm situation drift observe constraint decision plan outage recovery storage need
                     .            | *
                     """);

@@ -89,22 +89,24 @@ class AuditTest {
                         events.simulate(host, HostScenario.LOST, Policy.CONTINUITY).outages()));
     }
 
-    /// db and app fill n1. Four other hosts are half full, so each of the two fits only after a migration.
+    /// db and app fill n1. Each fits on n2 or n3 after five migrations, and one transition has at most eight.
     private static Cib crowded() {
         var nodes = new StringBuilder();
         var states = new StringBuilder();
-        var vms = new StringBuilder(vm("db", 3) + vm("app", 3));
+        var vms = new StringBuilder(vm("db", 5) + vm("app", 5));
         var rules = new StringBuilder(location("db", 1) + location("app", 1));
-        for (int at = 1; at <= 5; at++) {
+        for (int at = 1; at <= 6; at++) {
             nodes.append(
                     "<node id='%d' uname='n%d'>%s</node>"
-                            .formatted(at, at, memory("n" + at, at == 1 ? 6 : 4)));
+                            .formatted(at, at, memory("n" + at, at == 1 ? 10 : at <= 3 ? 5 : 4)));
             states.append(
                     "<node_state id='%d' uname='n%d' in_ccm='true' crmd='online' join='member' expected='member'/>"
                             .formatted(at, at));
-            if (at == 1) continue;
-            vms.append(vm("vm" + at, 2));
-            rules.append(location("vm" + at, at));
+            if (at != 2 && at != 3) continue;
+            for (int i = 0; i < 5; i++) {
+                vms.append(vm("vm" + at + i, 1));
+                rules.append(location("vm" + at + i, at));
+            }
         }
         return read(
                 """

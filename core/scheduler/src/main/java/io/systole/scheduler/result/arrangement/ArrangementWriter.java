@@ -52,7 +52,7 @@ final class ArrangementWriter {
         this.reader = reader;
         this.model = model;
         this.packing = packing;
-        nodes = review.situation().nodes();
+        nodes = reader.nodes;
         purpose = spares(beneficiary);
         for (Goal goal : model.goals())
             if (goal.weight().loss() == Goal.Loss.VM_RESTARTS && !packing.meets(goal))
@@ -62,7 +62,7 @@ final class ArrangementWriter {
     private DirectedMove.Spares spares(Primitive resource) {
         var analysis = review.analysis();
         Fate fate;
-        if (analysis.memory().overfilling().contains(resource.id())) fate = Fate.OVERFILLING;
+        if (analysis.memory().overfilling().contains(resource)) fate = Fate.OVERFILLING;
         else if (review.assignment().node(resource).isEmpty()
                 || !review.situation().isServing(resource)) fate = Fate.DOWN;
         else if (analysis.interrupts(resource)) fate = Fate.INTERRUPTED;

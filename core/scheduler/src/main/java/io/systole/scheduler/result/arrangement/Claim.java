@@ -29,6 +29,9 @@ final class Claim {
     /// Whether it serves, and its home need not be emptied at any price.
     boolean mayStay;
 
+    /// Whether it may exceed the measured memory, as by `--force`.
+    boolean mayOverfill;
+
     /// Whether something else than room decides its host, which is then its favourite.
     boolean isFixed;
 

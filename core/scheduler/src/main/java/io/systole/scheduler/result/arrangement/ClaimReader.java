@@ -40,13 +40,14 @@ final class ClaimReader {
     private final Holds standing;
     private final Situation situation;
     private final Assignment assignment;
-    private final List<Node> nodes;
+    /// By their indexes, which are the numbers of the hosts in the model.
+    final List<Node> nodes;
     private final List<String> kinds;
     private final Map<Primitive, Interruption> interruptions = new HashMap<>();
     private final List<Claim> claims = new ArrayList<>();
     private final Map<Primitive, Claim> byResource = new LinkedHashMap<>();
     private final SharedParts parts;
-    private final List<String> overfilling;
+    private final List<Primitive> overfilling;
     private final Map<Integer, Claim> anywhere = new HashMap<>();
     private final List<Goal> goals = new ArrayList<>();
 
@@ -56,7 +57,7 @@ final class ClaimReader {
         this.standing = standing;
         situation = review.situation();
         assignment = review.assignment();
-        nodes = situation.nodes();
+        nodes = situation.nodes().stream().sorted(Comparator.comparingInt(Node::index)).toList();
         kinds =
                 situation.primitives().stream()
                         .filter(_ -> situation.countsCapacity())
@@ -187,6 +188,7 @@ final class ClaimReader {
                 situation.currentNode(resource).filter(it -> situation.of(it).isReachable());
         claim.home = home.map(Node::index).orElse(Claim.NOWHERE);
         claim.isServing = isServing(resource);
+        claim.mayOverfill = situation.memory().counts() && situation.memory().mayOverfill(resource);
         claim.mayStay =
                 claim.isServing
                         && !situation.isOnLeavingNode(resource)
@@ -377,13 +379,13 @@ final class ClaimReader {
         boolean runs =
                 review.analysis().starts(resource)
                         || (situation.of(resource).isActive() && !isInterrupted);
-        if (!claim.isFixed && situation.memory().counts() && isVm)
+        if (!claim.isFixed && !claim.mayOverfill && situation.memory().counts() && isVm)
             add(
                     claim,
                     Goal.Kind.FITS,
                     resource,
                     claim.mayStay ? Loss.OVERFILLS_NEEDLESSLY : Loss.OVERFILLS,
-                    !overfilling.contains(resource.id()));
+                    !overfilling.contains(resource));
         if (!situation.isServing(resource)) {
             if (claim.isFixed && !runs) return;
             add(
@@ -403,6 +405,8 @@ final class ClaimReader {
         boolean restartsToLeave = isToLeave && consents && !resource.isMigratable();
         if (!restartsToLeave) {
             Loss loss = claim.mayStay ? Loss.VM_RESTARTS : Loss.LEAVING_VM_RESTARTS;
+            // A VM that may be restarted in order to leave does not stay instead.
+            if (isToLeave && consents && isInterrupted && runs) loss = Loss.RESTARTS_TO_LEAVE;
             if (isVm || !consents)
                 add(claim, Goal.Kind.KEEPS_RUNNING, resource, loss, !isInterrupted);
             // A service may follow its scores, but should not be pushed aside.
@@ -422,7 +426,7 @@ final class ClaimReader {
                     restartsToLeave ? Loss.STOPS_FOR_DRAIN : Loss.STAYS,
                     runs
                             && !assignment.isOn(resource, home)
-                            && !overfilling.contains(resource.id()));
+                            && !overfilling.contains(resource));
     }
 
     /// Whether others have taken its room there, or have drawn its score below zero, as a dependent does that must avoid the node for now.

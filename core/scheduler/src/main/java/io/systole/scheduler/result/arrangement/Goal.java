@@ -32,6 +32,7 @@ record Goal(Claim claim, Kind kind, Weight weight, boolean isMetAlready) {
         OVERFILLS_NEEDLESSLY,
         STOPS_FOR_DRAIN,
         STAYS,
+        RESTARTS_TO_LEAVE,
         OVERFILLS
     }
 

@@ -23,6 +23,6 @@ record RoomModel(
     }
 
     int kinds() {
-        return capacities.getFirst().length;
+        return capacities.isEmpty() ? 0 : capacities.getFirst().length;
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.result.arrangement;
 
+import java.util.function.ToIntFunction;
 import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.situation.FormerHosts;
@@ -15,7 +16,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,23 +47,17 @@ public final class RoomSearch {
     public Optional<Arrangement> next() {
         if (model.goals().stream().allMatch(Goal::isMetAlready)
                 && review.analysis().makingRoom().isEmpty()) return Optional.empty();
-        last = admit(/* favoured= */ Set.of());
-        // Two that share a host may be worth the room of one that is smaller than both together.
-        Optional<Packing> other = last.flatMap(this::partnersLeftOut).flatMap(this::admit);
-        if (other.isPresent() && gainer(other.get()::meets, last.orElseThrow()::meets).isPresent())
-            last = other;
+        last = admit(_ -> 0).map(this::withPartnersFirst).map(this::inConfiguredOrder);
         return last.flatMap(packing ->
                 beneficiary(packing)
                         .map(it ->
                                 new ArrangementWriter(review, reader, model, packing, it).write()));
     }
 
-    /// @param favoured these come first among their equals
-    private Optional<Packing> admit(Set<Claim> favoured) {
+    /// @param rank orders the goals of equal weight. Otherwise the smaller come first, so that the most are met
+    private Optional<Packing> admit(ToIntFunction<Goal> rank) {
         var goals = new ArrayList<>(model.goals());
-        goals.sort(
-                Comparator.comparing(Goal::weight, Goal.Weight.GREATEST_FIRST)
-                        .thenComparing(it -> !favoured.contains(it.claim())));
+        goals.sort(Comparator.comparing(Goal::weight, Goal.Weight.GREATEST_FIRST).thenComparingInt(rank));
         var modest =
                 new HashSet<>(
                         goals.stream()
@@ -74,15 +68,30 @@ public final class RoomSearch {
         return new Admission(model, goals).packing();
     }
 
-    private Optional<Set<Claim>> partnersLeftOut(Packing packing) {
+    /// Two that share a host may be worth the room of one that is smaller than both together.
+    private Packing withPartnersFirst(Packing packing) {
         return model.goals().stream()
-                .filter(it ->
-                        !packing.meets(it) && !it.claim().partners.isEmpty() && !mayBeMetUnseen(it))
+                .filter(it -> !packing.meets(it) && !it.claim().partners.isEmpty() && !mayBeMetUnseen(it))
                 .map(Goal::claim)
                 .findFirst()
-                .map(it ->
-                        Stream.concat(Stream.of(it), it.partners.stream())
-                                .collect(Collectors.toSet()));
+                .flatMap(left -> admit(it -> it.claim() == left || left.partners.contains(it.claim()) ? 0 : 1))
+                .filter(other -> gainer(other::meets, packing::meets).isPresent())
+                .orElse(packing);
+    }
+
+    /// If that starts as many, the resources that are down get room in the order of the configuration, as they do without a search.
+    private Packing inConfiguredOrder(Packing packing) {
+        Predicate<Goal> isStart = it -> it.weight().loss() == Goal.Loss.VM_STAYS_DOWN;
+        boolean hasChosen = model.goals().stream()
+                .filter(isStart)
+                .collect(Collectors.groupingBy(Goal::weight, Collectors.mapping(packing::meets, Collectors.toSet())))
+                .values().stream().anyMatch(it -> it.size() > 1);
+        if (!hasChosen) return packing;
+        Predicate<Goal> isLoss = it -> it.kind() == Goal.Kind.RUNS || it.kind() == Goal.Kind.KEEPS_RUNNING;
+        return admit(it -> isStart.test(it) ? it.claim().index : 0)
+                .filter(other -> gainer(isLoss.and(packing::meets), isLoss.and(other::meets)).isEmpty())
+                .filter(other -> other.evicted().cardinality() <= packing.evicted().cardinality())
+                .orElse(packing);
     }
 
     /// Whether the resource only seems to be down, as after its clean-up. Nothing gives way to it before its probes have answered.

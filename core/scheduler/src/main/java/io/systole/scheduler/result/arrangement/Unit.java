@@ -44,7 +44,7 @@ final class Unit {
         staying = placed;
         isResident = placed == claims.size();
         mustFit =
-                claims.stream().allMatch(it -> it.mayStay)
+                claims.stream().allMatch(it -> it.mayStay && !it.mayOverfill)
                         || claims.stream().anyMatch(it -> granted.has(it, Goal.Kind.FITS));
         if (!isResident && rivals.stream().anyMatch(claims::contains)) hosts.clear();
     }

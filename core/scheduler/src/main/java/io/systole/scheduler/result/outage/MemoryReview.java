@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// Compares the starts and migrations of a plan with the [MeasuredMemory] of their hosts.
 public final class MemoryReview {
@@ -138,12 +137,14 @@ public final class MemoryReview {
         return overfills;
     }
 
-    /// Returns the ids of the VMs that arrive where they don't fit, if only until another has left.
-    public List<String> overfilling() {
-        return Stream.concat(
-                        holds().stream().map(it -> it.resource().id()),
-                        overfills().stream().flatMap(it -> it.vms().stream()))
-                .toList();
+    /// Returns the VMs that arrive where they don't fit, if only until another has left, and have no permission for that.
+    public List<Primitive> overfilling() {
+        var found = new LinkedHashSet<>(holds().stream().map(Hold::resource).toList());
+        var hosts = overfills().stream().map(MemoryShortfall::host).toList();
+        arrivals.forEach((vm, host) -> {
+            if (hosts.contains(host.name()) && !memory.mayOverfill(vm)) found.add(vm);
+        });
+        return List.copyOf(found);
     }
 
     private Map<Node, Long> freeBeside(Predicate<Primitive> isCounted) {
