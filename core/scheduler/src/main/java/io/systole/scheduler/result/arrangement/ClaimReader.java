@@ -40,8 +40,10 @@ final class ClaimReader {
     private final Holds standing;
     private final Situation situation;
     private final Assignment assignment;
+
     /// By their indexes, which are the numbers of the hosts in the model.
     final List<Node> nodes;
+
     private final List<String> kinds;
     private final Map<Primitive, Interruption> interruptions = new HashMap<>();
     private final List<Claim> claims = new ArrayList<>();
@@ -424,9 +426,7 @@ final class ClaimReader {
                     Goal.Kind.LEAVES,
                     resource,
                     restartsToLeave ? Loss.STOPS_FOR_DRAIN : Loss.STAYS,
-                    runs
-                            && !assignment.isOn(resource, home)
-                            && !overfilling.contains(resource));
+                    runs && !assignment.isOn(resource, home) && !overfilling.contains(resource));
     }
 
     /// Whether others have taken its room there, or have drawn its score below zero, as a dependent does that must avoid the node for now.

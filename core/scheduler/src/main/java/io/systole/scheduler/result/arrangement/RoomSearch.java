@@ -1,6 +1,5 @@
 package io.systole.scheduler.result.arrangement;
 
-import java.util.function.ToIntFunction;
 import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.situation.FormerHosts;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,7 +57,9 @@ public final class RoomSearch {
     /// @param rank orders the goals of equal weight. Otherwise the smaller come first, so that the most are met
     private Optional<Packing> admit(ToIntFunction<Goal> rank) {
         var goals = new ArrayList<>(model.goals());
-        goals.sort(Comparator.comparing(Goal::weight, Goal.Weight.GREATEST_FIRST).thenComparingInt(rank));
+        goals.sort(
+                Comparator.comparing(Goal::weight, Goal.Weight.GREATEST_FIRST)
+                        .thenComparingInt(rank));
         var modest =
                 new HashSet<>(
                         goals.stream()
@@ -71,10 +73,13 @@ public final class RoomSearch {
     /// Two that share a host may be worth the room of one that is smaller than both together.
     private Packing withPartnersFirst(Packing packing) {
         return model.goals().stream()
-                .filter(it -> !packing.meets(it) && !it.claim().partners.isEmpty() && !mayBeMetUnseen(it))
+                .filter(it ->
+                        !packing.meets(it) && !it.claim().partners.isEmpty() && !mayBeMetUnseen(it))
                 .map(Goal::claim)
                 .findFirst()
-                .flatMap(left -> admit(it -> it.claim() == left || left.partners.contains(it.claim()) ? 0 : 1))
+                .flatMap(left ->
+                        admit(it ->
+                                it.claim() == left || left.partners.contains(it.claim()) ? 0 : 1))
                 .filter(other -> gainer(other::meets, packing::meets).isPresent())
                 .orElse(packing);
     }
@@ -82,14 +87,22 @@ public final class RoomSearch {
     /// If that starts as many, the resources that are down get room in the order of the configuration, as they do without a search.
     private Packing inConfiguredOrder(Packing packing) {
         Predicate<Goal> isStart = it -> it.weight().loss() == Goal.Loss.VM_STAYS_DOWN;
-        boolean hasChosen = model.goals().stream()
-                .filter(isStart)
-                .collect(Collectors.groupingBy(Goal::weight, Collectors.mapping(packing::meets, Collectors.toSet())))
-                .values().stream().anyMatch(it -> it.size() > 1);
+        boolean hasChosen =
+                model.goals().stream()
+                        .filter(isStart)
+                        .collect(
+                                Collectors.groupingBy(
+                                        Goal::weight,
+                                        Collectors.mapping(packing::meets, Collectors.toSet())))
+                        .values()
+                        .stream()
+                        .anyMatch(it -> it.size() > 1);
         if (!hasChosen) return packing;
-        Predicate<Goal> isLoss = it -> it.kind() == Goal.Kind.RUNS || it.kind() == Goal.Kind.KEEPS_RUNNING;
+        Predicate<Goal> isLoss =
+                it -> it.kind() == Goal.Kind.RUNS || it.kind() == Goal.Kind.KEEPS_RUNNING;
         return admit(it -> isStart.test(it) ? it.claim().index : 0)
-                .filter(other -> gainer(isLoss.and(packing::meets), isLoss.and(other::meets)).isEmpty())
+                .filter(other ->
+                        gainer(isLoss.and(packing::meets), isLoss.and(other::meets)).isEmpty())
                 .filter(other -> other.evicted().cardinality() <= packing.evicted().cardinality())
                 .orElse(packing);
     }
