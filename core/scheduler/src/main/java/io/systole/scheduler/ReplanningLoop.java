@@ -79,8 +79,8 @@ final class ReplanningLoop {
             Optional<Arrangement> next = search.next();
             if (next.isEmpty()) break;
             Result other = planCandidate(standing.with(next.get()));
-            // Memory counts as free only once a VM has left. So who waits for it is held last,
-            // unless that decides.
+            // Memory counts as free only once a VM has left. So VMs that wait for it are held now
+            // only if the arrangement would otherwise be rejected.
             if (!isCheaper(other.plan(), best.plan())) other = withoutOverfills(other);
             boolean isCheaper =
                     isCheaper(other.plan(), best.plan())

@@ -122,7 +122,7 @@ final class CauseSearch {
         return found;
     }
 
-    /// Whether a search has been made for room for the resource, in vain.
+    /// Whether the resource is held or left down because the search found no room for it.
     boolean lacksRoom(Primitive primitive, List<Cause> causes) {
         boolean isHeld =
                 assignment
