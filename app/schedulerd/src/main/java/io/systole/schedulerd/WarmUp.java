@@ -101,10 +101,12 @@ final class WarmUp {
                                 + departure.formatted("stop", 91, ""));
     }
 
+    /// The other hosts are too small for all VMs, so that the search for room runs, too.
     private static String withLostHost(String document) {
-        return document.replace(
-                "\"kvm1\" in_ccm=\"true\" crmd=\"online\"",
-                "\"kvm1\" in_ccm=\"false\" crmd=\"offline\"");
+        return document.replace("value=\"131072\"", "value=\"98304\"")
+                .replace(
+                        "\"kvm1\" in_ccm=\"true\" crmd=\"online\"",
+                        "\"kvm1\" in_ccm=\"false\" crmd=\"offline\"");
     }
 
     private static String withDrainedHost(String document) {

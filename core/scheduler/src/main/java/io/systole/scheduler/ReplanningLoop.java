@@ -84,7 +84,11 @@ final class ReplanningLoop {
             if (!isCheaper(other.plan(), best.plan())) other = withoutOverfills(other);
             boolean isCheaper =
                     isCheaper(other.plan(), best.plan())
-                            || (best.isCutShort() && !other.isCutShort());
+                            || (best.isCutShort()
+                                    && !other.isCutShort()
+                                    && !other.plan()
+                                            .cost()
+                                            .hasMoreViolationsThan(best.plan().cost()));
             if (isCheaper) best = other;
             if (!search.learnFrom(other.plan().analysis(), isCheaper)) break;
         }

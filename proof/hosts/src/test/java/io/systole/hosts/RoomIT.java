@@ -24,10 +24,9 @@ class RoomIT {
             guests.define("db", "xen1", SizedGuests.memory(1200));
             guests.define("web", "xen2", SizedGuests.memory(400));
             guests.define("mail", "xen2", SizedGuests.memory(400));
-            guests.define("wiki", "xen2", SizedGuests.memory(300));
-            guests.define("dns", "xen2", SizedGuests.memory(300));
+            guests.define("wiki", "xen2", SizedGuests.memory(600));
             guests.define("files", "xen3", SizedGuests.memory(1000));
-            guests.add("db web mail wiki dns files");
+            guests.add("db web mail wiki files");
             domains.untilAnswers(
                     "drain xen1 --plan", "knows all sizes", it -> !it.contains("no report"));
             domains.systole("declare-capacity --yes").expectSuccess();
@@ -38,9 +37,9 @@ class RoomIT {
             domains.lose(domains.host("xen1"));
             until("db has booted again", () -> cluster.boots("db") == 2);
 
-            assertEquals(List.of("db", "dns", "wiki"), guests.on("xen2"));
+            assertEquals(List.of("db", "wiki"), guests.on("xen2"));
             assertEquals(List.of("files", "mail", "web"), guests.on("xen3"));
-            for (String guest : List.of("web", "mail", "wiki", "dns", "files"))
+            for (String guest : List.of("web", "mail", "wiki", "files"))
                 assertEquals(1, cluster.boots(guest), guest);
         }
     }

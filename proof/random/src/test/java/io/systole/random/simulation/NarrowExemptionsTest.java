@@ -42,6 +42,7 @@ class NarrowExemptionsTest {
                     UNMANAGED  | misread app is-managed false     | host-is-empty-before-it-shuts-down | has shut down while app ran there
                     UNMANAGED  | overlook-losses                  | history-shows-the-loss-of-a-host | timeline
                     DRAINED    | misread app target-role Stopped  | vms-stop-and-return-with-the-cluster | does not return
+                    NONE       | misread vm1 target-role Stopped  | vm-without-an-agent-on-any-open-host-stays-down | does not return
                     NONE       | misread app is-managed false     | kept-dependant-restarts-after-a-crash | but its dependant app has not
                     NONE       | without COUNT_MEASURED_MEMORY    | partner-is-recovered-where-both-fit | overfills
                     NONE       | without COUNT_MEASURED_MEMORY    | vm-leaves-one-that-it-excludes-for-a-host-with-memory | overfills
@@ -80,10 +81,14 @@ class NarrowExemptionsTest {
     private static Script withDefect(Event defect, Script script) {
         if (defect.kind() != Event.Kind.MISREAD) return beginningWith(defect, script);
         var events = new ArrayList<>(script.events());
-        int cancellation = events.indexOf(Event.of(Event.Kind.CANCEL_SHUTDOWN));
+        List<Event.Kind> kinds = events.stream().map(Event::kind).toList();
+        int down =
+                kinds.indexOf(
+                        kinds.contains(Event.Kind.CANCEL_SHUTDOWN)
+                                ? Event.Kind.CANCEL_SHUTDOWN
+                                : Event.Kind.BOOT);
         boolean keepsDown = defect.text(1).equals("target-role");
-        events.add(
-                keepsDown ? cancellation : events.indexOf(Event.of(Event.Kind.SETTLE)) + 1, defect);
+        events.add(keepsDown ? down : kinds.indexOf(Event.Kind.SETTLE) + 1, defect);
         return new Script(script.configuration(), script.pace(), events);
     }
 

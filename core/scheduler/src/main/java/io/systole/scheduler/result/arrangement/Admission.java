@@ -29,6 +29,9 @@ final class Admission {
     /// After so many steps, each further goal gets only the most obvious attempt.
     private static final int MAX_STEPS = 300_000;
 
+    /// Another choice of as many evictions is taken only if it moves less than this share of the former.
+    private static final double WORTHWHILE_SHARE = 0.8;
+
     private final RoomModel model;
     private Optional<Packing> best = Optional.empty();
     private GrantedGoals granted;
@@ -40,14 +43,24 @@ final class Admission {
         granted = new GrantedGoals(model);
         admit(goals.stream().filter(it -> it.kind() != Goal.Kind.FITS).toList(), /* isAll= */ true);
         admit(goals.stream().filter(it -> it.kind() == Goal.Kind.FITS).toList(), /* isAll= */ true);
-        int evictions = best.map(it -> it.evicted().cardinality()).orElse(0);
-        // The evictions of earlier searches may no longer be needed.
-        if (evictions > 0 && !model.goals().stream().allMatch(granted::has))
-            new Packer(model, granted, /* former= */ Optional.empty())
-                    .search(
-                            Math.min(evictions - 1, Effort.THOROUGH.evictions),
-                            Effort.THOROUGH.steps)
-                    .ifPresent(it -> best = Optional.of(it));
+        best = best.map(this::lightened);
+    }
+
+    /// Returns a packing with fewer evictions, or with as many but smaller ones, for as long as one is found. Each search has taken the first
+    /// that it met, and has kept the evictions of the searches before it.
+    private Packing lightened(Packing packing) {
+        int evictions = packing.evicted().cardinality();
+        if (evictions == 0) return packing;
+        double limit = packing.evictedShare(model) * WORTHWHILE_SHARE;
+        return new Packer(model, granted, /* former= */ Optional.empty())
+                .search(
+                        Math.min(evictions, Effort.THOROUGH.evictions),
+                        limit,
+                        Effort.THOROUGH.steps)
+                .filter(it ->
+                        it.evicted().cardinality() < evictions || it.evictedShare(model) < limit)
+                .map(this::lightened)
+                .orElse(packing);
     }
 
     private void admit(List<Goal> wanted, boolean isAll) {
@@ -60,7 +73,10 @@ final class Admission {
                         : MAX_EVICTIONS - best.map(it -> it.evicted().cardinality()).orElse(0);
         Effort effort = effortFor(goals, isAll);
         Optional<Packing> found =
-                packer.search(Math.min(evictions, effort.evictions), effort.steps);
+                packer.search(
+                        Math.min(evictions, effort.evictions),
+                        Double.POSITIVE_INFINITY,
+                        effort.steps);
         steps += packer.steps();
         if (found.isPresent()) {
             best = found;

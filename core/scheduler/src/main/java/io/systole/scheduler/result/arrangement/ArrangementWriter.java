@@ -41,25 +41,26 @@ final class ArrangementWriter {
     /// The claims that are interrupted although no setting allows that.
     private final Set<Claim> restarted = new HashSet<>();
 
-    /// @param beneficiary the resource that gains most
+    /// @param purpose the resource that gains most
     ArrangementWriter(
             PlanReview review,
             ClaimReader reader,
             RoomModel model,
             Packing packing,
-            Primitive beneficiary) {
+            DirectedMove.Spares purpose) {
         this.review = review;
         this.reader = reader;
         this.model = model;
         this.packing = packing;
         nodes = reader.nodes;
-        purpose = spares(beneficiary);
+        this.purpose = purpose;
         for (Goal goal : model.goals())
             if (goal.weight().loss() == Goal.Loss.VM_RESTARTS && !packing.meets(goal))
                 restarted.add(goal.claim());
     }
 
-    private DirectedMove.Spares spares(Primitive resource) {
+    /// Returns what the plan without an arrangement does to a resource that gains by it.
+    static DirectedMove.Spares spares(Primitive resource, PlanReview review) {
         var analysis = review.analysis();
         Fate fate;
         if (analysis.memory().overfilling().contains(resource)) fate = Fate.OVERFILLING;
@@ -120,7 +121,8 @@ final class ArrangementWriter {
         displaced.add(resource);
         Node home = nodes.get(claim.home);
         var reason =
-                new BanReason.Displaced(newcomer(claim.home).map(this::spares).orElse(purpose));
+                new BanReason.Displaced(
+                        newcomer(claim.home).map(it -> spares(it, review)).orElse(purpose));
         if (packing.host(claim) == claim.home)
             nodes.forEach(it -> bans.add(new Holds.Ban(resource, it, reason)));
         else if (!review.assignment().of(home).isUsable()

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Makes the [RoomModel] of a cluster. It takes the rules that have nothing to do with room from a plan: what restarts anyway, which hosts are
 /// banned, and where all goes that the model can't describe, such as bundles.
@@ -390,12 +391,10 @@ final class ClaimReader {
                     !overfilling.contains(resource));
         if (!situation.isServing(resource)) {
             if (claim.isFixed && !runs) return;
-            add(
-                    claim,
-                    Goal.Kind.RUNS,
-                    resource,
-                    isVm ? Loss.VM_STAYS_DOWN : Loss.SERVICE_STAYS_DOWN,
-                    runs);
+            Loss loss = isVm ? Loss.VM_STAYS_DOWN : Loss.SERVICE_STAYS_DOWN;
+            if (!isVm && !runs && resource.top().priority() == 0 && isOnlyExcluded(claim))
+                loss = Loss.SERVICE_IS_EXCLUDED;
+            add(claim, Goal.Kind.RUNS, resource, loss, runs);
             return;
         }
         add(claim, Goal.Kind.RUNS, resource, isVm ? Loss.VM_STOPS : Loss.SERVICE_STOPS, runs);
@@ -427,6 +426,12 @@ final class ClaimReader {
                     resource,
                     restartsToLeave ? Loss.STOPS_FOR_DRAIN : Loss.STAYS,
                     runs && !assignment.isOn(resource, home) && !overfilling.contains(resource));
+    }
+
+    private boolean isOnlyExcluded(Claim claim) {
+        return kinds.isEmpty()
+                && Stream.concat(Stream.of(claim), claim.partners.stream())
+                        .anyMatch(it -> !it.rivals.isEmpty());
     }
 
     /// Whether others have taken its room there, or have drawn its score below zero, as a dependent does that must avoid the node for now.

@@ -33,7 +33,9 @@ record Goal(Claim claim, Kind kind, Weight weight, boolean isMetAlready) {
         STOPS_FOR_DRAIN,
         STAYS,
         RESTARTS_TO_LEAVE,
-        OVERFILLS
+        OVERFILLS,
+        /// A service without a priority is down because others exclude it. Those are not restarted for it.
+        SERVICE_IS_EXCLUDED
     }
 
     record Weight(int priority, Loss loss) {

@@ -29,6 +29,10 @@ final class Packer {
 
     private final Comparator<Unit> bySize;
     private int stepsLeft;
+
+    /// What is evicted from now on must be smaller than this.
+    private double shareLeft;
+
     private int steps;
     private Optional<Packing> found = Optional.empty();
 
@@ -69,12 +73,14 @@ final class Packer {
         return SlotCounter.find(model, loads, homeless, residents);
     }
 
-    /// @param stepLimit for each number of evictions
-    Optional<Packing> search(int mostEvictions, int stepLimit) {
+    /// @param shareLimit the most evictions are allowed only if they are smaller than this together
+    /// @param stepLimit  for each number of evictions
+    Optional<Packing> search(int mostEvictions, double shareLimit, int stepLimit) {
         if (homeless.stream().anyMatch(it -> it.hosts.isEmpty()) || shortage().isPresent())
             return Optional.empty();
         for (int evictions = 0; evictions <= mostEvictions && found.isEmpty(); evictions++) {
             if (evictions == 1) residents.forEach(it -> it.sort(bySize));
+            shareLeft = evictions == mostEvictions ? shareLimit : Double.POSITIVE_INFINITY;
             int allowed = stepLimit + homeless.size();
             stepsLeft = allowed;
             placeNext(evictions);
@@ -151,7 +157,9 @@ final class Packer {
         Unit tried = null;
         for (int i = from; i < there.size() && evictions > 0 && stepsLeft >= 0; i++) {
             Unit other = there.get(i);
+            double share = loads.share(other.size);
             if (other.staying > evictions
+                    || share >= shareLeft
                     || !isOn(other, host)
                     || (tried != null && tried.isLike(other))
                     || !helps(other, unit, host, evictions, there.getLast())) continue;
@@ -162,7 +170,9 @@ final class Packer {
             at = at < 0 ? -at - 1 : at;
             homeless.add(at, other);
             other.hosts.clear(host);
+            shareLeft -= share;
             boolean isFound = makeRoom(unit, host, i + 1, evictions - other.staying);
+            shareLeft += share;
             other.hosts.set(host);
             if (isFound) return true;
             homeless.remove(at);

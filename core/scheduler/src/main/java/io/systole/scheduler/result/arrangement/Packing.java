@@ -13,6 +13,10 @@ record Packing(
         return hosts[claim.index];
     }
 
+    double evictedShare(RoomModel model) {
+        return evicted.stream().mapToDouble(it -> loads.share(model.claims().get(it).size)).sum();
+    }
+
     boolean meets(Goal goal) {
         Claim claim = goal.claim();
         return granted.has(goal) && (goal.kind() != Goal.Kind.LEAVES || host(claim) != claim.home);

@@ -4,6 +4,7 @@ import io.systole.scheduler.actions.plan.PlannedAction;
 import io.systole.scheduler.facts.inventory.Primitive;
 import io.systole.scheduler.facts.situation.FormerHosts;
 import io.systole.scheduler.placement.decision.Arrangement;
+import io.systole.scheduler.placement.decision.DirectedMove;
 import io.systole.scheduler.placement.decision.Holds;
 import io.systole.scheduler.placement.decision.RoomProof;
 import io.systole.scheduler.result.outage.ImpactAnalysis;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Searches for an [Arrangement] that loses less than a plan: in which a VM that lacks a place runs, or a drained host is emptied.
 ///
@@ -60,12 +60,8 @@ public final class RoomSearch {
         goals.sort(
                 Comparator.comparing(Goal::weight, Goal.Weight.GREATEST_FIRST)
                         .thenComparingInt(rank));
-        var modest =
-                new HashSet<>(
-                        goals.stream()
-                                .filter(it -> mayBeMetUnseen(it) || isExcludedService(it))
-                                .toList());
-        goals.sort(Comparator.comparing(modest::contains));
+        var unseen = new HashSet<>(goals.stream().filter(this::mayBeMetUnseen).toList());
+        goals.sort(Comparator.comparing(unseen::contains));
         if (keepsGains) goals.sort(Comparator.comparing(it -> !it.isMetAlready()));
         return new Admission(model, goals).packing();
     }
@@ -117,15 +113,6 @@ public final class RoomSearch {
                 && review.analysis().plans(resource, PlannedAction::isProbe);
     }
 
-    /// Whether a plain service is down only because others exclude it. Those are not restarted for it.
-    private boolean isExcludedService(Goal goal) {
-        return !goal.isMetAlready()
-                && goal.weight().equals(new Goal.Weight(0, Goal.Loss.SERVICE_STAYS_DOWN))
-                && model.declared() == 0
-                && Stream.concat(Stream.of(goal.claim()), goal.claim().partners.stream())
-                        .anyMatch(it -> !it.rivals.isEmpty());
-    }
-
     /// Returns a proof that the resource can't get what it lacks in the plan, beside all that the others have and that is no less important.
     public Optional<RoomProof> disprove(Primitive resource) {
         Predicate<Goal> isOwn = it -> it.claim().resource.equals(Optional.of(resource));
@@ -167,10 +154,10 @@ public final class RoomSearch {
     }
 
     /// If the packing is better than the plan, or as good with fewer migrations, returns a resource that gains.
-    private Optional<Primitive> beneficiary(Packing packing) {
+    private Optional<DirectedMove.Spares> beneficiary(Packing packing) {
         Optional<Goal> gain = gainer(packing::meets, Goal::isMetAlready);
         if (gain.isPresent() || gainer(Goal::isMetAlready, packing::meets).isPresent())
-            return gain.map(it -> resourceOf(it.claim()));
+            return gain.map(it -> ArrangementWriter.spares(resourceOf(it.claim()), review));
         // A mere preference may still push others aside.
         return model.goals().stream()
                 .filter(it -> it.kind() == Goal.Kind.LEAVES || !it.claim().mayStay)
@@ -178,7 +165,8 @@ public final class RoomSearch {
                 .flatMap(it -> it.claim().resource.stream())
                 .findFirst()
                 .filter(_ ->
-                        packing.evicted().cardinality() < review.analysis().makingRoom().size());
+                        packing.evicted().cardinality() < review.analysis().makingRoom().size())
+                .map(it -> new DirectedMove.Spares(it, DirectedMove.Fate.CROWDING));
     }
 
     private Primitive resourceOf(Claim claim) {
