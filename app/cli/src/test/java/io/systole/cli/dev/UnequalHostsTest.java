@@ -48,6 +48,13 @@ class UnequalHostsTest {
     }
 
     @Test
+    void aRecoveryThatCannotFitOverfillsByTheLeast() throws IOException {
+        measure("10200 a1|15400 c1|7600 b1|6400 b2,b3|2500 b4");
+        dev("doctor");
+        assertShown("would lack 2500 MB");
+    }
+
+    @Test
     void aForcedDrainWarnsAndEnds() throws IOException {
         measure(LARGE);
         dev("drain n2 --force", "status");

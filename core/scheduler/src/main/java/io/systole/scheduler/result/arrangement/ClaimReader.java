@@ -95,7 +95,8 @@ final class ClaimReader {
         return model;
     }
 
-    /// Among equals the smaller come first, so that the most are met.
+    /// Among equals the smaller come first, so that the most are met. Of those that come whether or not they fit the larger are first, so that
+    /// the least memory is missing.
     private void sortGoals(RoomModel model) {
         var loads = new HostLoads(model);
         double[] shares = new double[claims.size()];
@@ -104,14 +105,14 @@ final class ClaimReader {
                 shares[claim.index] = loads.share(unit.size) / unit.claims.size();
         goals.sort(
                 Comparator.comparing(Goal::weight, Goal.Weight.GREATEST_FIRST)
-                        .thenComparingDouble(it ->
-                                it.kind() == Goal.Kind.LEAVES
-                                        ? shares[it.claim().index]
-                                        : Math.max(
-                                                loads.share(it.claim().size),
-                                                it.claim().partners.isEmpty()
-                                                        ? 0
-                                                        : shares[it.claim().index])));
+                        .thenComparingDouble(it -> {
+                            double ofUnit = shares[it.claim().index];
+                            if (it.kind() == Goal.Kind.LEAVES) return ofUnit;
+                            double own = loads.share(it.claim().size);
+                            double share =
+                                    it.claim().partners.isEmpty() ? own : Math.max(own, ofUnit);
+                            return it.weight().loss() == Loss.OVERFILLS ? -share : share;
+                        }));
     }
 
     // ---- Amounts and hosts.

@@ -249,16 +249,16 @@ final class Packer {
     /// First comes the host that the unit has had, then those on which its parts are up and its memory suffices, the fullest first.
     private double rank(Unit unit, int host) {
         Claim first = unit.claims.getFirst();
-        if (former.isPresent() && former.get().host(first) == host) return -3e6;
+        boolean overfills = false;
+        for (int kind = model.declared(); kind < model.kinds(); kind++)
+            overfills |= !unit.mustFit && loads.lack(unit, host, kind) > 0;
+        if (!overfills && former.isPresent() && former.get().host(first) == host) return -3e6;
         if (host == unit.anchor) return -2e6;
         if (host == first.favourite) return -1e6;
         double rank = loads.freeShare(host);
         for (SharedPart part : unit.parts)
             if (!part.upNow().get(host) && !loads.isUp(part, host)) rank += 1e3;
-        for (int kind = model.declared(); kind < model.kinds(); kind++)
-            if (!unit.mustFit && loads.lack(unit, host, kind) > 0)
-                rank += 1e2 - 2 * loads.freeShare(host);
-        return rank;
+        return overfills ? rank + 1e2 - 2 * loads.freeShare(host) : rank;
     }
 
     private void put(Unit unit, int host) {

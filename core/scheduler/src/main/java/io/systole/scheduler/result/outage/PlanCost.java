@@ -3,6 +3,7 @@ package io.systole.scheduler.result.outage;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.actions.plan.PlanPaths;
+import io.systole.scheduler.facts.hostfact.MemoryShortfall;
 import io.systole.scheduler.facts.inventory.Clone;
 import io.systole.scheduler.facts.inventory.Node;
 import io.systole.scheduler.facts.inventory.Primitive;
@@ -64,6 +65,7 @@ public final class PlanCost {
     private static final Comparator<PlanCost> BY_EFFORT =
             Comparator.comparingLong(PlanCost::waitingRecoveries)
                     .thenComparingInt(it -> it.analysis.makingRoom().size())
+                    .thenComparingLong(PlanCost::missingMemory)
                     .thenComparingInt(it -> it.analysis.memory().overfills().size());
 
     /// Sorted by weight, the greatest first.
@@ -243,7 +245,7 @@ public final class PlanCost {
     }
 
     /// Like [#isLowerThan], but among equals the plan wins in which fewer recoveries wait for a migration, then the one with fewer
-    /// migrations for room, and then the one that exceeds the measured memory of fewer hosts. A drain rather waits than exceed that.
+    /// migrations for room, and then the one that exceeds the measured memory by less, or on fewer hosts. A drain rather waits than exceed that.
     public boolean isLowerOrQuickerThan(PlanCost other) {
         return isLowerThan(other)
                 || (analysis.memory().holds().size() < other.analysis.memory().holds().size()
@@ -251,6 +253,10 @@ public final class PlanCost {
                 || (Arrays.compare(losses, other.losses, Loss.BY_WEIGHT) == 0
                         && !faults().exceed(other.faults(), /* mayDelayDrain= */ false)
                         && BY_EFFORT.compare(this, other) < 0);
+    }
+
+    private long missingMemory() {
+        return analysis.memory().overfills().stream().mapToLong(MemoryShortfall::missing).sum();
     }
 
     private long waitingRecoveries() {
