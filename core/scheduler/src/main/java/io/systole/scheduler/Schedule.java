@@ -51,6 +51,10 @@ public final class Schedule {
             return new Input(other, now, policy, isLive);
         }
 
+        public Input at(Instant time) {
+            return new Input(cib, time, policy, isLive);
+        }
+
         public Schedule schedule() {
             return isLive
                     ? Scheduler.scheduleLive(cib, now, policy)
@@ -78,6 +82,7 @@ public final class Schedule {
     private final Explanation explanation;
     private @Nullable TransitionGraph graph;
     private @Nullable DeferredActions deferred;
+    private @Nullable ImpactReport impact;
 
     /// @param withOptionalOrders adds them to a plan
     /// @param isCutShort whether planning has ended at its limit of rounds
@@ -233,13 +238,19 @@ public final class Schedule {
         return analysis.assignment();
     }
 
+    /// Returns the number of primitives.
+    public int size() {
+        return situation.primitives().size();
+    }
+
     public Input input() {
         return input;
     }
 
     /// Returns the plan's impact on running services, with causes but without advice.
     public ImpactReport impact() {
-        return explanation.impact();
+        if (impact == null) impact = explanation.impact();
+        return impact;
     }
 
     /// Returns the hosts whose measured memory is too small for the VMs that the plan gives them.

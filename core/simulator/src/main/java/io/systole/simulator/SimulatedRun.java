@@ -1,5 +1,9 @@
 package io.systole.simulator;
 
+import io.systole.cib.Cib;
+import io.systole.model.NodeName;
+import java.util.function.Predicate;
+
 import io.systole.model.Behavior;
 import io.systole.model.OperationKey;
 import io.systole.model.Task;
@@ -29,6 +33,9 @@ final class SimulatedRun {
     private final List<String> failures;
     private final MigrationLimit migrations;
     private final List<Line> lines = new ArrayList<>();
+    private final List<Step> done = new ArrayList<>();
+    private final List<Step> failed = new ArrayList<>();
+    private final List<NodeName> unfenced = new ArrayList<>();
 
     /// @param schedule under the policy `pacemaker` its migration limit is ignored, as by `crm_simulate`
     /// @param failures operations that fail, as `RSC_TASK_INTERVAL@NODE=RC`
@@ -44,12 +51,17 @@ final class SimulatedRun {
                         : MigrationLimit.none();
     }
 
-    /// Runs the transition. May be called only once.
-    RunOutcome run() {
+    /// Runs the transition. May be called only once. A fencing that does not work takes long, so all else is done meanwhile.
+    RunOutcome run(Predicate<NodeName> canBeFenced) {
         var run = TransitionRun.of(graph);
         for (var next = next(run); next.isPresent(); next = next(run)) {
             Step step = next.get();
+            if (step.isFencing() && !step.isUnfencing() && step.kind() == Step.Kind.CLUSTER && !canBeFenced.test(new NodeName(nodeOf(step)))) {
+                unfenced.add(new NodeName(nodeOf(step)));
+                continue;
+            }
             boolean succeeded = perform(step);
+            if (step.kind() != Step.Kind.PSEUDO && !step.operation().equals(Task.NOTIFY)) (succeeded ? done : failed).add(step);
             migrations.ended(step, succeeded);
             if (succeeded) run.confirm(step.id());
             else run.fail(step.id());
@@ -59,6 +71,10 @@ final class SimulatedRun {
                         ? Outcome.TERMINATED
                         : run.isAborted() ? Outcome.ABORTED : Outcome.COMPLETE;
         return new RunOutcome(lines, outcome);
+    }
+
+    Execution execution(Cib after) {
+        return new Execution(after, done, failed, unfenced);
     }
 
     /// Takes the next step that is ready and within the migration limit.

@@ -1,5 +1,9 @@
 package io.systole.simulator;
 
+import io.systole.model.NodeName;
+import java.util.function.Predicate;
+import io.systole.model.Task;
+
 import io.systole.cib.Cib;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
@@ -37,15 +41,23 @@ public final class Simulation {
 
     /// Returns the CIB after the plan has been carried out without a failure.
     public static Cib after(Schedule schedule) {
-        return after(schedule, /* failures= */ List.of());
+        return execute(schedule, _ -> false, _ -> true).after();
     }
 
-    /// @param failures operations that fail, as `RSC_TASK_INTERVAL@NODE=RC`
-    public static Cib after(Schedule schedule, List<String> failures) {
+    /// Carries the plan out.
+    ///
+    /// @param failsToMigrate tests the id of a VM
+    public static Execution execute(Schedule schedule, Predicate<String> failsToMigrate, Predicate<NodeName> canBeFenced) {
         var input = schedule.input();
+        List<String> failures =
+                schedule.graph().steps().stream()
+                        .filter(it -> it.operation().equals(Task.MIGRATE_TO) && failsToMigrate.test(it.resource().orElseThrow().id()))
+                        .map(it -> "%s_migrate_to_0@%s=1".formatted(it.resource().orElseThrow().id(), it.target().orElseThrow().name()))
+                        .toList();
         var document = new SimulatedCib(input.cib().root());
-        new SimulatedRun(schedule, document, input.now(), failures).run();
-        return document.read(input.cib());
+        var run = new SimulatedRun(schedule, document, input.now(), failures);
+        run.run(canBeFenced);
+        return run.execution(document.read(input.cib()));
     }
 
     /// Returns the CIB with the modifications applied.
@@ -102,7 +114,7 @@ public final class Simulation {
         Optional<Observation> after = Optional.empty();
         if (schedule != null && request.depth() == Depth.EXECUTION) {
             var run = new SimulatedRun(schedule, document, request.present(), request.failures());
-            execution = Optional.of(run.run());
+            execution = Optional.of(run.run(_ -> true));
             output = document.read(request.cib());
             after = Optional.of(Scheduler.observe(output, request.instant()));
         }

@@ -1,5 +1,7 @@
 package io.systole.simulator;
 
+import java.util.stream.Stream;
+
 import io.systole.cib.Cib;
 import io.systole.model.Policy;
 import java.time.Instant;
@@ -49,7 +51,11 @@ public record SimulationRequest(
         }
     }
 
-    Instant instant() {
+    public SimulationRequest adding(List<Modification> more) {
+        return new SimulationRequest(cib, depth, time, Stream.concat(modifications.stream(), more.stream()).toList(), failures, policy, present);
+    }
+
+    public Instant instant() {
         return time.instant(cib, present);
     }
 }

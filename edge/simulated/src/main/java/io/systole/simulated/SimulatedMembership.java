@@ -1,5 +1,7 @@
 package io.systole.simulated;
 
+import io.systole.control.cluster.view.FenceDevices;
+
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.quorum.Votes;
 import io.systole.control.cluster.report.FenceAction;
@@ -285,7 +287,7 @@ public final class SimulatedMembership {
         time.after(
                 FENCING,
                 () -> {
-                    boolean succeeds = cluster.resources().hasFenceDevice() && !isFencingBroken;
+                    boolean succeeds = !FenceDevices.reaching(cluster.document(), target).isEmpty() && !isFencingBroken;
                     fencings.add(
                             new PastFencing(
                                     target,

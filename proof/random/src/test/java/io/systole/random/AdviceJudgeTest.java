@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.model.Commands;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
-import io.systole.simulator.TransitionForecast;
 import io.systole.simulator.remedy.Goal;
 import java.time.Instant;
 import java.util.List;
@@ -106,7 +105,7 @@ class AdviceJudgeTest {
     private static List<String> faults(String command, String text) {
         var start = Scheduler.schedule(Documents.read(CIB).orElseThrow(), NOW, Policy.PACEMAKER);
         var goal = new Goal.Runs("mail", 1);
-        return new AdviceJudge(new TransitionForecast(start).last())
-                .judge(new AdviceJudge.Advice(command, text, it -> goal.isMet(it.explanation())));
+        return new AdviceJudge(Transitions.from(start).getLast())
+                .judge(new AdviceJudge.Advice(command, text, it -> goal.isMet(Transitions.forecast(it))));
     }
 }

@@ -42,6 +42,7 @@ public record AdvisedShell(Element cib, Policy policy) {
     private @Nullable Element changed(List<String> words) {
         UnaryOperator<String> after = option -> words.get(words.indexOf(option) + 1);
         return switch (words.get(0) + " " + words.get(1)) {
+            case "pcs resource", "pcs node", "pcs property", "pcs constraint" -> byPcs(words);
             case "systole start" -> meta(words.get(2), "target-role", "Started");
             case "systole maintenance" -> meta(words.get(3), "is-managed", "true");
             case "systole unpin" -> cleared(words.get(2));
@@ -104,6 +105,20 @@ public record AdvisedShell(Element cib, Policy policy) {
                     words.contains("--allow-create")
                             ? withOperation(words.getLast())
                             : modified(xml(words.getLast()));
+            default -> null;
+        };
+    }
+
+    private @Nullable Element byPcs(List<String> words) {
+        String[] pair = words.getLast().split("=", 2);
+        return switch (words.get(1) + " " + words.get(2)) {
+            case "resource meta" -> meta(words.get(3), pair[0], pair[1]);
+            case "resource defaults" -> set(it -> it.is("rsc_defaults"), "meta_attributes", pair[0], pair[1]);
+            case "node utilization" -> set(node(words.get(3)), "utilization", pair[0], pair[1]);
+            case "property set" -> set(it -> it.is("crm_config"), "cluster_property_set", pair[0], pair[1]);
+            case "constraint delete" -> without(it -> it.id().equals(words.get(3)));
+            case "constraint location" ->
+                    constraints(all -> all.adding(Element.of("rsc_location", "id", "advised-" + pair[0], "rsc", words.get(3), "node", pair[0], "score", pair[1])));
             default -> null;
         };
     }

@@ -87,16 +87,16 @@ final class AnswerJudge {
             for (String sentence : why.because())
                 if (INTERNAL.matcher(sentence).find()) fault(about + " tells: " + sentence);
             // Instances of one clone have the same advice.
-            if (!withAdvice || !asked.add(Advisor.of(schedule).goal(why))) continue;
+            if (!withAdvice || !asked.add(Advisor.of(Transitions.forecast(schedule)).goal(why))) continue;
             // As `why` does, each answer has an advisor of its own.
-            for (Fix fix : Advisor.of(schedule).advised(why).fix().stream().toList()) {
+            for (Fix fix : Advisor.of(Transitions.forecast(schedule)).advised(why).fix().stream().toList()) {
                 fixes++;
                 judge(
                         about,
                         conditions,
                         fix.command(),
                         fix.text(),
-                        it -> fix.goal().isMet(it.explanation()));
+                        it -> fix.goal().isMet(Transitions.forecast(it)));
                 if (!comesTrue(fix.goal(), fix.appliedTo(schedule.input()), 2))
                     fault(about + " is not fixed by: " + fix.summary());
             }
@@ -119,7 +119,7 @@ final class AnswerJudge {
     private void judgeReports(String name, Schedule schedule, AdviceJudge conditions) {
         var input = schedule.input();
         var cluster = Snapshot.ofSaved(input.cib(), input.now(), input.policy());
-        var audit = Assessment.audit(cluster, Audit.Workers.ONE_BY_ONE).audit();
+        var audit = Assessment.audit(cluster, false, Audit.Workers.ONE_BY_ONE).audit();
         for (AuditFinding finding : audit.findings())
             for (Fix fix : finding.remedy().map(AuditFinding.Tried::fix).stream().toList())
                 judge(
@@ -159,7 +159,7 @@ final class AnswerJudge {
                         .map(it ->
                                 Simulation.schedule(
                                         input.cib(), List.of(it), input.policy(), input.now()))
-                        .allMatch(it -> goal.isMet(it.explanation()));
+                        .allMatch(it -> goal.isMet(Transitions.forecast(it)));
     }
 
     private void judge(

@@ -7,7 +7,6 @@ import io.systole.scheduler.placement.observe.NodeStatus;
 import io.systole.scheduler.placement.observe.PrimitiveState;
 import io.systole.simulator.Modification;
 import io.systole.simulator.Simulation;
-import io.systole.simulator.TransitionForecast;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +23,8 @@ final class DrainJudge {
 
     /// A resource that runs only thanks to the advice may stay.
     List<NodeName> blockedBy(Schedule advised) {
-        Schedule before = new TransitionForecast(original).last();
-        Schedule after = new TransitionForecast(advised).last();
+        Schedule before = Transitions.from(original).getLast();
+        Schedule after = Transitions.from(advised).getLast();
         var running = active(before, it -> !it.failed() && !it.nodes().isEmpty());
         return hosts(before).stream()
                 .filter(host -> remaining(after, host).stream().anyMatch(running::contains))
@@ -54,7 +53,7 @@ final class DrainJudge {
         var input = cluster.input();
         Schedule drain =
                 input.with(Simulation.modified(input.cib(), standby, input.now())).schedule();
-        Schedule last = new TransitionForecast(drain).last();
+        Schedule last = Transitions.from(drain).getLast();
         // With some very old histories a simulated stop is not recorded, and is planned again and
         // again.
         var stopping = AdviceJudge.subjects(last, Task.STOP);

@@ -96,7 +96,7 @@ public record VerdictJudge(
                 status,
                 doctor.protection(),
                 doctor.findings(),
-                Assessment.audit(saved, Audit.Workers.ONE_BY_ONE),
+                Assessment.audit(saved, false, Audit.Workers.ONE_BY_ONE),
                 view.isSettled() ? Assessment.of(view).problems() : List.of(),
                 cluster.reports().equals(DaemonReports.NONE));
     }

@@ -117,7 +117,7 @@ class AdvisedCommandsTest {
                     Files.readString(said).strip());
         else
             assertTrue(
-                    goal.isMet(question.snapshot(Files.readString(file)).schedule().explanation()),
+                    goal.isMet(question.snapshot(Files.readString(file)).forecast()),
                     goal + " is not met. " + Files.readString(said));
     }
 }

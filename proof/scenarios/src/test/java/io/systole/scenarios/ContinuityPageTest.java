@@ -1,5 +1,7 @@
 package io.systole.scenarios;
 
+import io.systole.control.cluster.view.Snapshot;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -92,16 +94,12 @@ class ContinuityPageTest {
         var report = simulate(document, policy);
         var schedule = report.schedule().orElseThrow();
         var text = new StringBuilder();
-        if (policy == Policy.CONTINUITY)
-            text.append(
-                    ImpactText.render(
-                            AdvisedImpact.of(schedule.impact(), () -> Advisor.of(schedule)),
-                            new Display(
-                                    Display.DEFAULT_WIDTH,
-                                    Tool.PCS,
-                                    true,
-                                    false,
-                                    Optional.empty())));
+        if (policy == Policy.CONTINUITY) {
+            var display = new Display(Display.DEFAULT_WIDTH, Tool.PCS, true, false, Optional.empty());
+            var forecast = Snapshot.ofSaved(report.input(), schedule.input().now(), policy).forecast(schedule, report::before);
+            text.append(ImpactText.render(forecast.impact(), display));
+            text.append(ImpactText.fixes(AdvisedImpact.of(forecast.impact(), Advisor.of(forecast)), display));
+        }
         var changes = schedule.explanation().summary().lines();
         for (String change : changes) text.append("* ").append(change).append('\n');
         // Probes are not listed as changes, but they happen.

@@ -235,6 +235,7 @@ final class ScenarioCib {
                     next(resource, "migrate_to", 0)
                             .step(new AnnotatedStepNumber(call, note).encoded())
                             .rc(move.stage() == Stage.STRANDED ? 1 : 0, 0);
+            if (move.stage() == Stage.COPYING) return Optional.of(departure.pending());
             String error = scenario.migrationErrors.get(resource.name);
             return Optional.of(error == null ? departure : departure.with("exit-reason", error));
         }

@@ -40,6 +40,7 @@ import java.util.stream.Collectors;
 /// | `offline NODE`, `lost NODE`, `joining NODE` | shut down cleanly; lost without notice; not ready yet |
 /// | `unjoined NODE` | recorded as down by an election, without any history |
 /// | `failed NAME OPERATION on NODE answering CODE [SECONDS]` | that long ago (default: two hours); `answering nothing`: the executor ended meanwhile; `answering late`: it timed out |
+/// | `copying NAME from NODE to NODE` | `migrate_to` is still running |
 /// | `migrated NAME from NODE to NODE [SECONDS]` | `migrate_to` succeeded, nothing is known of `migrate_from` |
 /// | `arrived NAME from NODE to NODE` | `migrate_from` succeeded too, the source is not cleaned up yet |
 /// | `stranded NAME from NODE to NODE [SECONDS [times N]]` | `migrate_to` failed that long ago (default: an hour), for the Nth time in a row |
@@ -90,6 +91,7 @@ final class ScenarioCluster {
     record Migration(String resource, String from, String to, Stage stage, long ago, int times) {}
 
     enum Stage {
+        COPYING,
         LEFT,
         ARRIVED,
         REJECTED,
@@ -214,6 +216,7 @@ final class ScenarioCluster {
                                     words.get(3),
                                     words.get(5),
                                     words.size() > 6 ? Long.parseLong(words.get(6)) : 7200));
+            case "copying" -> move(words, Stage.COPYING);
             case "migrated" -> move(words, Stage.LEFT);
             case "arrived" -> move(words, Stage.ARRIVED);
             case "stranded" -> move(words, Stage.STRANDED);

@@ -1,5 +1,12 @@
 package io.systole.cli.fence;
 
+import io.systole.control.guest.migration.AbortForecast;
+
+import io.systole.simulator.forecast.Forecast;
+import io.systole.control.text.format.ForecastText;
+import io.systole.control.cluster.view.Snapshot;
+import java.util.stream.Stream;
+
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
@@ -48,10 +55,11 @@ public final class FenceCommand extends ClusterCommand {
     }
 
     /// Lists the outages without reasons, because the fencing itself is the reason for each.
-    private static String outageLines(ImpactReport impact) {
-        if (impact.outages().isEmpty()) return "Nothing is interrupted.";
-        return impact.outages().stream()
-                .map(it -> ImpactText.what(it) + ".")
+    private static String outageLines(Snapshot cluster, Forecast forecast) {
+        var outages = forecast.impact().outages();
+        return Stream.concat(
+                        ForecastText.notes(cluster, forecast).stream(),
+                        outages.isEmpty() ? Stream.of("Nothing is interrupted.") : outages.stream().map(it -> ImpactText.what(it) + "."))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -63,7 +71,9 @@ public final class FenceCommand extends ClusterCommand {
         }
         var cluster = connect();
         NodeName target = host(cluster, host.given().get());
-        ImpactReport impact = cluster.snapshot().scheduleWithout(target).impact();
+        Snapshot now = cluster.snapshot();
+        Forecast forecast = AbortForecast.withLost(now, List.of(target));
+        ImpactReport impact = forecast.impact();
         if (change.plan.isGiven()) {
             var lost =
                     new WhatIf(
@@ -72,12 +82,12 @@ public final class FenceCommand extends ClusterCommand {
                             /* failedMigrations= */ List.of());
             print(
                     change.format.render(
-                            () -> PlanReport.of(cluster.snapshot(), lost),
-                            () -> outageLines(impact) + "\n"));
+                            () -> PlanReport.of(now, lost),
+                            () -> outageLines(now, forecast) + "\n"));
             return impact.outages().isEmpty() ? ExitCodes.LIVE : ExitCodes.OUTAGE;
         }
         var execution = new RequestExecution(cluster, change, this);
-        execution.print(outageLines(impact));
+        execution.print(outageLines(now, forecast));
         execution.agree(impact.outages().stream().map(Outage::resource).toList());
         new FencingExecution(cluster, change, execution)
                 .fence(target, off.isGiven() ? FenceAction.OFF : FenceAction.REBOOT);

@@ -63,7 +63,7 @@ final class FenceTestCommand extends ClusterCommand {
             return ExitCodes.LIVE;
         }
         String afterwards =
-                NextStep.undrain(Advisor.of(cluster.snapshot().schedule()), List.of(target))
+                NextStep.undrain(cluster.snapshot().advisor(), List.of(target))
                         .after("When it is up again");
         Duration took =
                 new FencingExecution(cluster, change, execution).fence(target, FenceAction.REBOOT);

@@ -46,7 +46,7 @@ public final class AuditJson {
         return map;
     }
 
-    /// Converts a simulated fix. The event causes `of` interruptions without the fix, and `avoided` fewer with it.
+    /// Converts a simulated fix. It avoids all interruptions of its finding, so `avoided` and `of` are equal.
     private static Map<String, Object> tried(AuditFinding.Tried tried) {
         var map = new LinkedHashMap<String, Object>();
         map.put("command", tried.fix().command());
@@ -54,7 +54,7 @@ public final class AuditJson {
         map.put("text", tried.fix().summary());
         map.put("condition", tried.fix().condition());
         map.put("avoided", tried.avoided());
-        map.put("of", tried.of());
+        map.put("of", tried.avoided());
         return map;
     }
 

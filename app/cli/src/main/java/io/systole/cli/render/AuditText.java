@@ -73,7 +73,7 @@ public final class AuditText {
         Policy other = audit.policy() == Policy.PACEMAKER ? Policy.CONTINUITY : Policy.PACEMAKER;
         if (display.verbose())
             text.verbatim("\nWith the policy %s:\n%s".formatted(other, table(audit, other)));
-        else if (prevented(audit) > 0)
+        else if (other == Policy.CONTINUITY && prevented(audit) > 0)
             text.paragraph(
                     "The policy continuity would prevent %d of these outages (--verbose compares)."
                             .formatted(prevented(audit)));
@@ -140,16 +140,7 @@ public final class AuditText {
         problem.fix()
                 .ifPresent(tried -> {
                     Fix fix = tried.fix();
-                    // The fix may avoid only some of the problem's outages.
-                    String part =
-                            tried.avoided() == tried.of()
-                                    ? ""
-                                    : " (for %d of %d)".formatted(tried.avoided(), tried.of());
-                    text.labelled(
-                                    indent + "Fix" + part + ": ",
-                                    (display.verbose() ? fix.summary() : fix.text())
-                                            + "."
-                                            + problem.rest())
+                    text.labelled(indent + "Fix: ", (display.verbose() ? fix.summary() : fix.text()) + ".")
                             .commands(indent + "  ", fix.steps());
                 });
     }

@@ -119,7 +119,13 @@ public final class RequestExecution implements RequestSubmission.Requester {
                         () -> PlanReport.of(plan.before(), WhatIf.of(request)),
                         () -> new ChangePlanText(plan).render(request, display)));
         standardOut.flush();
+        if (!options.format.isData()) printFixes(plan, request);
         return refusal.isPresent() ? ExitCodes.BLOCKED : ExitCodes.of(plan.verdict());
+    }
+
+    private void printFixes(ChangePlan plan, Request request) {
+        out.print(new ChangePlanText(plan).fixes(request, display));
+        out.flush();
     }
 
     /// Waits until the cluster is ready for the change, and returns false if the deadline passes first. With `--no-wait` it
@@ -159,12 +165,10 @@ public final class RequestExecution implements RequestSubmission.Requester {
         if (checked.refusal().isPresent()) return checked;
         watcher.scope().add(checked.plan());
         String text = new ChangePlanText(checked.plan()).render(checked.request(), display);
-        if (!text.equals(shownPlan))
-            out.print(
-                    shownPlan.isEmpty()
-                            ? text
-                            : "The cluster has changed meanwhile. The new plan:\n" + text);
+        if (text.equals(shownPlan)) return checked;
+        out.print(shownPlan.isEmpty() ? text : "The cluster has changed meanwhile. The new plan:\n" + text);
         out.flush();
+        printFixes(checked.plan(), checked.request());
         shownPlan = text;
         return checked;
     }

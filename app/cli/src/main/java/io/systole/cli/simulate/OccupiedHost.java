@@ -1,5 +1,7 @@
 package io.systole.cli.simulate;
 
+import io.systole.simulator.forecast.Forecast;
+
 import io.systole.model.NodeName;
 import io.systole.scheduler.facts.migrationhistory.UncertainVm;
 import io.systole.simulator.SimulationReport;
@@ -13,24 +15,17 @@ record OccupiedHost(NodeName host, List<String> resources) {
         resources = List.copyOf(resources);
     }
 
-    /// Returns the given hosts that still have resources after the plan is executed.
-    static List<OccupiedHost> among(List<String> hosts, SimulationReport report) {
-        if (report.after().isEmpty()) return List.of();
+    /// Returns the given hosts that still have resources when the cluster is at rest.
+    static List<OccupiedHost> among(List<String> hosts, Forecast forecast) {
         var occupied = new ArrayList<OccupiedHost>();
         for (String name : hosts) {
             var host = new NodeName(name);
-            var running = report.after().get().runningOn(host).stream();
-            var resources = Stream.concat(running, inDoubt(report, host)).distinct().toList();
+            var running = forecast.last().explanation().observation().runningOn(host).stream();
+            var inDoubt = forecast.impact().doubts().stream().filter(it -> it.concerns(host)).map(UncertainVm::resource);
+            var resources = Stream.concat(running, inDoubt).distinct().toList();
             if (!resources.isEmpty()) occupied.add(new OccupiedHost(host, resources));
         }
         return List.copyOf(occupied);
-    }
-
-    private static Stream<String> inDoubt(SimulationReport report, NodeName host) {
-        return report.schedule().stream()
-                .flatMap(it -> it.impact().doubts().stream())
-                .filter(it -> it.concerns(host))
-                .map(UncertainVm::resource);
     }
 
     String describe() {

@@ -1,5 +1,20 @@
 package io.systole.cli.simulate;
 
+import io.systole.control.cluster.report.DaemonReports;
+import io.systole.control.cluster.report.HostPrechecks;
+import io.systole.control.cluster.quorum.Votes;
+
+import io.systole.simulator.remedy.AdvisedImpact;
+import io.systole.simulator.remedy.Advisor;
+import io.systole.control.text.format.Display;
+import io.systole.simulator.forecast.Forecast;
+import io.systole.control.text.format.ForecastText;
+import io.systole.simulator.Modification;
+import io.systole.simulator.SimulationRequest;
+import io.systole.control.cluster.view.Snapshot;
+import java.util.function.Supplier;
+import io.systole.control.text.format.WrappedText;
+
 import static java.util.stream.Collectors.joining;
 
 import io.systole.cib.Problem;
@@ -16,7 +31,6 @@ import io.systole.scheduler.result.outage.ImpactReport;
 import io.systole.simulator.ReportText;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;
-import io.systole.simulator.audit.LossSimulation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,16 +81,29 @@ public final class Simulate extends Command {
         var request = simulateOptions.request(document.cib(), Instant.now(), err()::println);
         var problems = CibProblemPrinter.find(document, simulateOptions);
         CibProblemPrinter.report(document, problems, simulateOptions, err()::println);
-        var report = Simulation.run(request);
+        var report = Simulation.run(withQuorum(request));
         new OptionNameValidator(report.before()).check(simulateOptions, err()::println);
         warnings(report).forEach(err()::println);
-        var impact = impact(report, request.policy());
-        var occupied =
-                simulateOptions.isCrmSimulateFormat()
-                        ? List.<OccupiedHost>of()
-                        : OccupiedHost.among(simulateOptions.modifications.standby.given(), report);
-        var answers = new SimulateAnswers(simulateOptions).answer(report, impact);
-        print(text(report, problems, occupied, answers));
+
+        Snapshot cluster = withVotes(Snapshot.ofSaved(report.input(), request.instant(), request.policy()));
+        Optional<Forecast> forecast = report.schedule().map(it -> cluster.forecast(it, report::before));
+        // Only `continuity` promises anything about outages.
+        Optional<Forecast> promise = forecast.filter(_ -> request.policy().has(Behavior.HOLD_WITHOUT_CONSENT));
+        List<OccupiedHost> occupied =
+                forecast.filter(_ -> !simulateOptions.isCrmSimulateFormat())
+                        .map(it -> OccupiedHost.among(simulateOptions.modifications.standby.given(), it))
+                        .orElse(List.of());
+        Supplier<Answers> answers = () -> forecast.map(it -> new SimulateAnswers(simulateOptions).answer(it, promise.isPresent())).orElse(Answers.NONE);
+        if (simulateOptions.isData())
+            print(simulateOptions.output.layout.render(() -> ReportJson.data(report, problems, answers.get(), simulateOptions.output.scores.isGiven())));
+        else if (simulateOptions.hasWhyOption() && !simulateOptions.isCrmSimulateFormat()) print(WhyText.render(answers.get(), display()));
+        else {
+            occupied.forEach(it -> print(it.describe()));
+            if (!simulateOptions.output.quiet.isGiven()) promise.ifPresent(it -> printImpact(cluster, it));
+            print(ReportText.render(report, simulateOptions.output.extras()));
+            Answers more = answers.get();
+            if (!more.isEmpty()) print("\n" + WhyText.render(more, display()));
+        }
         new SimulateFiles(simulateOptions, err()::println).save(report);
         if (report.isInvalid()) {
             err().println("Transition failed: terminated");
@@ -84,7 +111,7 @@ public final class Simulate extends Command {
             return NOT_CARRIED_OUT;
         }
         if (!occupied.isEmpty()) return ExitCodes.BLOCKED;
-        boolean interrupts = impact.filter(it -> !it.outages().isEmpty()).isPresent();
+        boolean interrupts = promise.filter(it -> !it.first().impact().outages().isEmpty() || !it.impact().outages().isEmpty()).isPresent();
         return interrupts ? ExitCodes.OUTAGE : CommandLine.ExitCode.OK;
     }
 
@@ -105,44 +132,36 @@ public final class Simulate extends Command {
         return warnings;
     }
 
-    /// Returns the plan's impact, but only under `continuity`, the one policy that promises anything about outages.
-    private static Optional<ImpactReport> impact(SimulationReport report, Policy policy) {
-        return report.schedule()
-                .filter(_ -> policy.has(Behavior.HOLD_WITHOUT_CONSENT))
-                .map(it -> LossSimulation.impact(it, report.before()));
+    /// Hosts that are taken away may cost the quorum. `crm_simulate` keeps it, and so does the policy `pacemaker`.
+    private SimulationRequest withQuorum(SimulationRequest request) {
+        if (!simulateOptions.modifications.quorum.given().isEmpty()
+                || request.modifications().stream().noneMatch(it -> it instanceof Modification.NodeFail || it instanceof Modification.NodeDown))
+            return request;
+        var cluster = Snapshot.ofSaved(request.cib(), request.instant(), request.policy());
+        List<Modification> reaction = cluster.forecast().surroundings().reactionTo(Simulation.modified(request.cib(), request.modifications(), request.present()));
+        if (reaction.isEmpty()) return request;
+        boolean follows = request.policy() != Policy.PACEMAKER;
+        err().println(
+                        ForecastText.quorumLoss(cluster)
+                                + (follows ? " To keep the quorum, add --quorum true." : " The plan below assumes the quorum all the same; to drop it, add --quorum false."));
+        return follows ? request.adding(reaction) : request;
     }
 
-    private String text(
-            SimulationReport report,
-            List<Problem> problems,
-            List<OccupiedHost> occupied,
-            Answers answers) {
-        boolean onlyAnswers =
-                simulateOptions.hasWhyOption() && !simulateOptions.isCrmSimulateFormat();
-        return simulateOptions.output.layout.render(
-                () ->
-                        ReportJson.data(
-                                report, problems, answers, simulateOptions.output.scores.isGiven()),
-                () ->
-                        onlyAnswers
-                                ? WhyText.render(answers, simulateOptions.output.display.display())
-                                : occupied.stream().map(OccupiedHost::describe).collect(joining())
-                                        + impactText(answers)
-                                        + ReportText.render(report, simulateOptions.output.extras())
-                                        + answersText(answers));
+    /// `--quorum` holds for all that follows: any one host has it.
+    private Snapshot withVotes(Snapshot saved) {
+        return simulateOptions.modifications.quorum.given().isEmpty()
+                ? saved
+                : saved.with(new DaemonReports(Optional.of(Votes.oneEach(saved.clusterNodes(), /* configured= */ 1)), List.of(), HostPrechecks.NONE));
     }
 
-    private String impactText(Answers answers) {
-        return simulateOptions.output.quiet.isGiven()
-                ? ""
-                : answers.impact()
-                        .map(it -> ImpactText.render(it, simulateOptions.output.display.display()))
-                        .orElse("");
+    private void printImpact(Snapshot cluster, Forecast forecast) {
+        var text = new WrappedText(display()).verbatim(ImpactText.render(forecast.impact(), display()));
+        ForecastText.notes(cluster, forecast).forEach(it -> text.paragraph("  ", it));
+        print(text.toString());
+        print(ImpactText.fixes(AdvisedImpact.of(forecast.impact(), Advisor.of(forecast)), display()));
     }
 
-    private String answersText(Answers answers) {
-        return answers.isEmpty()
-                ? ""
-                : "\n" + WhyText.render(answers, simulateOptions.output.display.display());
+    private Display display() {
+        return simulateOptions.output.display.display();
     }
 }

@@ -1,5 +1,7 @@
 package io.systole.cli.simulate;
 
+import io.systole.simulator.forecast.Forecast;
+
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.assessment.why.Answers;
 import io.systole.control.cluster.view.OperatorReasonText;
@@ -21,20 +23,17 @@ import java.util.stream.Stream;
 /// Computes the explanations that `systole simulate` prints. With `--why` or `--why-not`, it answers those queries. Otherwise it
 /// explains interruptions, unconfirmed failures and failed service checks.
 record SimulateAnswers(SimulateOptions options) {
-    Answers answer(SimulationReport report, Optional<ImpactReport> impact) {
-        return report.schedule().map(schedule -> answers(schedule, impact)).orElse(Answers.NONE);
-    }
-
-    private Answers answers(Schedule schedule, Optional<ImpactReport> impact) {
-        Explanation explanation = schedule.explanation();
+    /// @param hasImpact whether the policy promises anything about outages. Only JSON and YAML have the impact among the answers
+    Answers answer(Forecast forecast, boolean hasImpact) {
+        Explanation explanation = forecast.first().explanation();
         boolean isJsonOrYaml = options.isData();
         // An advisor has a limited budget of simulations, so each query below gets its own. The
         // unrequested explanations of interruptions share this one.
-        var advisor = Advisor.of(schedule);
-        var whyNots = whyNots(schedule);
+        var advisor = Advisor.of(forecast);
+        var whyNots = whyNots(forecast);
         var whys =
                 resourcesToExplain(explanation)
-                        .flatMap(resource -> Advisor.of(schedule).why(resource).stream())
+                        .flatMap(resource -> Advisor.of(forecast).why(resource).stream())
                         .distinct()
                         .toList();
         // How nodes were chosen is shown for all resources if JSON or YAML is printed with scores,
@@ -50,7 +49,7 @@ record SimulateAnswers(SimulateOptions options) {
         boolean explainsInterruptions =
                 !options.hasWhyOption() && (!options.isCrmSimulateFormat() || isJsonOrYaml);
         // The text begins with the impact, which already gives the reason for each interruption.
-        boolean isImpactPrinted = impact.isPresent() && !isJsonOrYaml;
+        boolean isImpactPrinted = hasImpact && !isJsonOrYaml;
         return new Answers(
                 explainsInterruptions && !isImpactPrinted
                         ? Stream.concat(
@@ -61,24 +60,19 @@ record SimulateAnswers(SimulateOptions options) {
                         : whys,
                 whyNots,
                 choices,
-                // The text of an answer to --why or --why-not comes without the impact.
-                impact.filter(_ ->
-                                isJsonOrYaml
-                                        || !options.hasWhyOption()
-                                        || options.isCrmSimulateFormat())
-                        .map(it -> AdvisedImpact.of(it, () -> Advisor.of(schedule))),
+                hasImpact && isJsonOrYaml ? Optional.of(AdvisedImpact.of(forecast.impact(), Advisor.of(forecast))) : Optional.empty(),
                 OperatorReasonText.NONE);
     }
 
     /// Answers each `--why-not RESOURCE=NODE` and, except in the format of `crm_simulate`, explains the failed moves.
-    private List<AdvisedAnswer<WhyNot>> whyNots(Schedule schedule) {
+    private List<AdvisedAnswer<WhyNot>> whyNots(Forecast forecast) {
         var whyNots = new ArrayList<AdvisedAnswer<WhyNot>>();
         for (String text : options.whyNot.given()) {
             String resource = text.substring(0, text.indexOf('='));
             var node = new NodeName(text.substring(text.indexOf('=') + 1));
-            Advisor.of(schedule).whyNot(resource, node).ifPresent(whyNots::add);
+            Advisor.of(forecast).whyNot(resource, node).ifPresent(whyNots::add);
         }
-        if (!options.isCrmSimulateFormat()) whyNots.addAll(failedMoves(schedule));
+        if (!options.isCrmSimulateFormat()) whyNots.addAll(failedMoves(forecast));
         return whyNots;
     }
 
@@ -95,12 +89,12 @@ record SimulateAnswers(SimulateOptions options) {
     }
 
     /// Explains each `--move` whose resource does not reach its target.
-    private List<AdvisedAnswer<WhyNot>> failedMoves(Schedule schedule) {
+    private List<AdvisedAnswer<WhyNot>> failedMoves(Forecast forecast) {
         return options.modifications.move.given().stream()
                 .filter(move -> !options.whyNot.given().contains(move))
                 .map(move -> move.split("=", 2))
                 .flatMap(move ->
-                        Advisor.of(schedule).whyNot(move[0], new NodeName(move[1])).stream())
+                        Advisor.of(forecast).whyNot(move[0], new NodeName(move[1])).stream())
                 .filter(answer -> !answer.answer().verdict().isThere())
                 .toList();
     }

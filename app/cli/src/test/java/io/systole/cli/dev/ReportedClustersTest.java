@@ -465,9 +465,10 @@ class ReportedClustersTest {
     void noReplicaMigratesToShareAnotherHost() {
         dev("galera", "drain n1 --plan", "why-not gal3 n2", "drain n1", "status");
         assertShown(
+                "2 resources move live",
                 "gal3 then shares n3 with gal1",
                 "gal3 should not run where gal2 does",
                 "shares n3 with gal1, against");
-        assertFalse(Output.shows(out.toString(), "gal3 migrates"), out::toString);
+        assertFalse(Output.shows(out.toString(), "gal3 migrates from"), out::toString);
     }
 }

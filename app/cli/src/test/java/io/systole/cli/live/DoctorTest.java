@@ -1,5 +1,9 @@
 package io.systole.cli.live;
 
+import io.systole.control.cluster.report.DaemonReports;
+import io.systole.control.cluster.report.HostPrechecks;
+import io.systole.control.cluster.quorum.Votes;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -295,12 +299,13 @@ class DoctorTest extends SimulatedCommands {
     @Test
     void twoHostsKeepIgnoringAQuorumThatALossWouldEnd() {
         cluster = started(document -> CibValues.withOption(document, "no-quorum-policy", "ignore"));
-        var plan =
-                new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY).schedule();
+        var unknown = new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY);
+        var votes = Optional.of(Votes.oneEach(unknown.clusterNodes(), 2));
         for (boolean hasTwoNode : List.of(true, false))
             assertEquals(
                     hasTwoNode,
-                    Advisor.of(plan, hasTwoNode)
+                    (hasTwoNode ? unknown.with(new DaemonReports(votes, List.of(), HostPrechecks.NONE)) : unknown)
+                            .advisor()
                             .confirm(it -> it.option("no-quorum-policy", "freeze"))
                             .isPresent());
     }

@@ -22,7 +22,6 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.scheduler.LiveScheduler;
-import io.systole.simulator.TransitionForecast;
 import io.systole.transition.Step;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,7 +77,7 @@ class ReportedStatusTest {
 
     private static void assertStarts(UnaryOperator<String> edit) throws IOException {
         var forecast =
-                new TransitionForecast(view("unseen-after-election", edit).snapshot().schedule());
+                view("unseen-after-election", edit).snapshot().forecast();
         assertTrue(
                 forecast.plans()
                         .flatMap(it -> it.graph().steps().stream())

@@ -166,12 +166,12 @@ class TrueStatusTest extends TextbookCommands {
 
     @Test
     void aLostHostThatNoDeviceReachesIsReportedBeforeAnyAttempt() {
-        var lost =
+        Snapshot whole =
                 new Snapshot(
                                 TargetRole.stopped(cluster.document(), "fence-kvm1"),
                                 cluster.now(),
-                                _ -> Policy.CONTINUITY)
-                        .withLost(List.of(KVM1));
+                                _ -> Policy.CONTINUITY);
+ Snapshot lost = whole.at(whole.forecast().withLost(List.of(KVM1)).first());
         assertEquals(
                 "kvm1 is lost, and no fence device can reach it; web waits for it",
                 ClusterStatus.of(lost, ClusterView.of(lost), Map.of()).protection().reason());

@@ -1,5 +1,8 @@
 package io.systole.cli.render;
 
+import io.systole.scheduler.Schedule;
+import io.systole.control.cluster.view.Snapshot;
+
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -75,8 +78,13 @@ class ReportJsonTest {
     }
 
     /// Asks every question there is.
+    private static Advisor advisor(Schedule plan) {
+        var input = plan.input();
+        return Advisor.of(Snapshot.ofSaved(input.cib(), input.now(), input.policy()).forecast(plan));
+    }
+
     private static String askAll(SimulationReport story) {
-        var advisor = Advisor.of(story.schedule().orElseThrow());
+        var advisor = advisor(story.schedule().orElseThrow());
         var impact = story.schedule().orElseThrow().impact();
         var resources = story.before().resources();
         var whys = resources.stream().flatMap(resource -> advisor.why(resource).stream()).toList();
@@ -103,12 +111,12 @@ class ReportJsonTest {
                                 resources.stream()
                                         .flatMap(it ->
                                                 advisor
-                                                        .schedule()
+                                                        .forecast().first()
                                                         .explanation()
                                                         .choices(it)
                                                         .stream())
                                         .toList(),
-                                Optional.of(AdvisedImpact.of(impact, () -> advisor)),
+                                Optional.of(AdvisedImpact.of(impact, advisor)),
                                 OperatorReasonText.NONE),
                         true));
     }
@@ -183,7 +191,7 @@ class ReportJsonTest {
     @Test
     void theDocumentedExampleIsReal() throws IOException {
         var story = play("founding", new Modification.Standby("xen1", Modification.Switch.ON));
-        var advisor = Advisor.of(story.schedule().orElseThrow());
+        var advisor = advisor(story.schedule().orElseThrow());
         var whyNot = advisor.whyNot("domU1", new NodeName("xen1")).orElseThrow();
         String output =
                 Json.write(

@@ -693,7 +693,7 @@ class ReportedAnswersTest {
     @Test
     void theRepairOfOneHostSavesNoVmOfAnotherThatIsFenced() {
         assertReported(
-                "simulate slow-shutdown -i win_stop_0@n1=1 -i fence-n1_stop_0@n2=1 -i fence-n2_stop_0@n3=1",
+                "simulate slow-shutdown -i win_stop_0@n1=1 -i fence-n1_stop_0@n2=1 -i fence-n2_stop_0@n3=1 --quorum true",
                 "assuming the repair works",
                 "!migrates live");
     }

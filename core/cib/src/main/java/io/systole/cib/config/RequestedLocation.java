@@ -14,6 +14,9 @@ public record RequestedLocation(String id, Kind kind, NodeName node, Optional<In
     public static final String PREFER = "cli-prefer-";
     public static final String BAN = "cli-ban-";
 
+    /// The ids of a restart's temporary settings begin with this.
+    public static final String RESTART = "systole-restart-";
+
     /// The score of a [Kind#MOVE]: above the usual stickiness, but below INFINITY.
     public static final String MOVE_SCORE = "100000";
 

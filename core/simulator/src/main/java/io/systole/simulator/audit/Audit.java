@@ -1,5 +1,11 @@
 package io.systole.simulator.audit;
 
+import io.systole.simulator.CibPruner;
+import io.systole.simulator.forecast.Forecast;
+import java.util.function.Function;
+import java.util.Optional;
+import io.systole.scheduler.Schedule;
+
 import io.systole.cib.Cib;
 import io.systole.cib.config.ResourceDefinition;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
@@ -67,69 +73,45 @@ public record Audit(
         REMEDIES
     }
 
-    /// Audits the cluster under the policy that the CIB names, or else under Pacemaker's.
+    /// Audits the cluster under the policy of its forecast.
     ///
-    /// @param present the real time
-    public static Audit of(Cib cib, Instant present, Workers workers) {
-        return of(cib, Scheduler.policyOf(cib, present).orElse(Policy.PACEMAKER), present, workers);
-    }
-
-    public static Audit of(Cib cib, Policy policy, Instant present, Workers workers) {
-        var events = new EventSimulator(cib, present);
-
+    /// @param comparesPolicies whether the trials are made under the other policy, too
+    public static Audit of(Forecast cluster, boolean comparesPolicies, Workers workers) {
+        Schedule.Input start = cluster.start();
+        Cib cib = CibPruner.of(start.cib());
+        Policy policy = start.policy();
+        Function<Policy, EventSimulator> under = it -> new EventSimulator(cluster.from(new Schedule.Input(cib, start.now(), it, /* isLive= */ false)));
+        EventSimulator events = under.apply(policy);
+        Optional<EventSimulator> other = Policy.values().stream().filter(it -> comparesPolicies && it != policy).findFirst().map(under);
         var ofHosts = new ArrayList<Supplier<List<EventImpact>>>();
-        for (NodeName host : events.hosts(policy, /* inService= */ true))
-            ofHosts.add(() -> impactsOf(host, events, policy));
+        for (NodeName host : events.hosts(/* inService= */ true)) ofHosts.add(() -> impactsOf(host, events, other));
         List<EventImpact> trials =
                 workers.all(Stage.HOSTS, ofHosts).stream()
                         .flatMap(List::stream)
-                        .sorted(
-                                Comparator.comparingInt((EventImpact it) ->
-                                                Policy.values().indexOf(it.policy()))
-                                        .thenComparing(EventImpact::event))
+                        .sorted(Comparator.comparingInt((EventImpact it) -> Policy.values().indexOf(it.policy())).thenComparing(EventImpact::event))
                         .toList();
-
-        var drafts =
-                draftFindings(cib, trials.stream().filter(it -> it.policy() == policy).toList());
-        var searches =
-                drafts.stream()
-                        .limit(MAX_ADVISED_FINDINGS)
-                        .<Supplier<AuditFinding>>map(it -> () -> it.advised(events))
-                        .toList();
-        var findings = new ArrayList<>(workers.all(Stage.REMEDIES, searches));
+        var drafts = draftFindings(cib, trials.stream().filter(it -> it.policy() == policy).toList());
+        var searches = drafts.stream().limit(MAX_ADVISED_FINDINGS).<Supplier<List<AuditFinding>>>map(it -> () -> it.advised(events)).toList();
+        var findings = new ArrayList<AuditFinding>();
+        workers.all(Stage.REMEDIES, searches).forEach(findings::addAll);
         drafts.stream().skip(MAX_ADVISED_FINDINGS).forEach(it -> findings.add(it.finding()));
-        return new Audit(
-                policy,
-                trials,
-                findings,
-                events.hosts(policy, /* inService= */ false),
-                events.down(policy));
+        return new Audit(policy, trials, findings, events.hosts(/* inService= */ false), events.down());
     }
 
-    /// Returns the impact of each event on this host, under both policies.
-    private static List<EventImpact> impactsOf(
-            NodeName host, EventSimulator events, Policy inForce) {
-        return events.simulateAll(host, Policy.PACEMAKER).stream()
-                .flatMap(impact -> Stream.of(impact, continuityImpact(impact, events, inForce)))
-                .toList();
+    private static List<EventImpact> impactsOf(NodeName host, EventSimulator events, Optional<EventSimulator> other) {
+        List<EventImpact> inForce = events.simulateAll(host);
+        if (other.isEmpty()) return inForce;
+        Stream<EventImpact> compared =
+                inForce.getFirst().policy() == Policy.CONTINUITY
+                        ? other.get().simulateAll(host).stream()
+                        : inForce.stream().map(it -> underContinuity(it, other.get()));
+        return Stream.concat(inForce.stream(), compared).toList();
     }
 
-    /// Simulates the event of `other` under `continuity`. To save time in a large cluster, reuses `other` if it shows nothing
-    /// that `continuity` could improve. Drains and losses are always simulated if `continuity` is the policy in force.
-    ///
-    /// @param other the impact under the policy `pacemaker`
-    private static EventImpact continuityImpact(
-            EventImpact other, EventSimulator events, Policy inForce) {
-        boolean mayDiffer =
-                switch (other.event()) {
-                    case DRAINED -> inForce == Policy.CONTINUITY || !other.outages().isEmpty();
-                    case LOST ->
-                            inForce == Policy.CONTINUITY || !other.unexpectedOutages().isEmpty();
-                    case RETURNED -> !other.outages().isEmpty();
-                };
-        return mayDiffer
-                ? events.simulate(other.host(), other.event(), Policy.CONTINUITY)
-                : other.under(Policy.CONTINUITY);
+    /// To save time in a large cluster, an impact under the policy `pacemaker` is reused if `continuity` could not improve it.
+    private static EventImpact underContinuity(EventImpact impact, EventSimulator events) {
+        var outages = impact.event() == HostScenario.LOST ? impact.unexpectedOutages() : impact.outages();
+        return outages.isEmpty() ? impact.under(Policy.CONTINUITY) : events.simulate(impact.host(), impact.event());
     }
 
     public List<EventImpact> trials(HostScenario event, Policy of) {
@@ -143,16 +125,7 @@ public record Audit(
         return impact.unexpectedOutages().stream()
                 .filter(outage ->
                         findings.stream()
-                                .anyMatch(it ->
-                                        it.remedy()
-                                                        .filter(tried ->
-                                                                !tried.left()
-                                                                        .getOrDefault(
-                                                                                impact.host(),
-                                                                                List.of())
-                                                                        .contains(
-                                                                                outage.resource()))
-                                                        .isPresent()
+                                .anyMatch(it -> it.remedy().isPresent()
                                                 && it.event() == impact.event()
                                                 && it.hosts().contains(impact.host())
                                                 && it.resources().contains(outage.resource())))

@@ -61,10 +61,8 @@ public record AuditFinding(
                 event, root, because, newCause, rules, hosts, resources, effect, tried);
     }
 
-    /// A remedy, and its effect in a simulation.
+    /// A fix that avoids all interruptions of a finding.
     ///
-    /// @param avoided how many interruptions the fix avoids, on the host whose event causes the most
-    /// @param of      how many interruptions that event causes without the fix
-    /// @param left    for each host, the resources that the fix does not help
-    public record Tried(Fix fix, int avoided, int of, Map<NodeName, List<String>> left) {}
+    /// @param avoided how many those are, on the host whose event causes the most
+    public record Tried(Fix fix, int avoided) {}
 }

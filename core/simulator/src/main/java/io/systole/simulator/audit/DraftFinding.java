@@ -1,5 +1,9 @@
 package io.systole.simulator.audit;
 
+import java.util.ArrayList;
+import io.systole.simulator.forecast.Forecast;
+import java.util.HashSet;
+
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.result.explain.Cause;
@@ -17,9 +21,9 @@ import java.util.stream.Collectors;
 
 /// A finding before the search for a fix. `worst` has the affected resources of the host that has the most, and `others` those of each other host.
 record DraftFinding(
-        AuditFinding finding, List<AffectedResource> worst, List<List<AffectedResource>> others) {
-    /// For how many of the other hosts a fix is searched. Each search takes several plans.
-    private static final int MOST_SEARCHES = 4;
+        Audit.Origin origin, List<AffectedResource> all, AuditFinding finding, List<AffectedResource> worst, List<List<AffectedResource>> others) {
+    /// For how many hosts a fix is searched. Each search takes several forecasts.
+    private static final int MOST_SEARCHES = 5;
 
     static DraftFinding of(Audit.Origin origin, List<AffectedResource> affected) {
         var byHost =
@@ -32,7 +36,7 @@ record DraftFinding(
         List<AffectedResource> worst =
                 Collections.max(byHost.values(), Comparator.comparingInt(List::size));
         // The cause equals `because` until `advised` has removed the event itself from it.
-        return new DraftFinding(
+        return new DraftFinding(origin, affected,
                 new AuditFinding(
                         origin.event(),
                         worst.getFirst().root(),
@@ -47,57 +51,51 @@ record DraftFinding(
                 byHost.values().stream().filter(it -> !it.equals(worst)).toList());
     }
 
-    /// Returns the finding with a fix for all resources in `worst`, or else with a fix for only the last of them.
-    AuditFinding advised(EventSimulator events) {
+    /// Returns the finding with a fix for all its resources, if there is one. The hosts that this fix does not help have another cause, and
+    /// get a finding of their own.
+    List<AuditFinding> advised(EventSimulator events) {
         // No change of the configuration adds memory.
-        if (finding.effect() == AuditFinding.Effect.OVERFILL) return finding;
-        var present = Advisor.of(events.present(worst.getFirst().trial().policy()));
-        Schedule schedule = schedule(worst, events);
-        Advisor advisor = present.forWhatIf(schedule);
-        return finding.with(
-                causes(schedule, host(worst)),
-                fix(advisor, worst).map(it -> extended(it, advisor, present, events)));
+        return finding.effect() == AuditFinding.Effect.OVERFILL ? List.of(finding) : advised(events.present(), MOST_SEARCHES);
     }
 
-    private static Optional<Fix> fix(Advisor advisor, List<AffectedResource> affected) {
-        var goals = affected.stream().map(AffectedResource::goal).toList();
-        // No fix may undo the drain or loss of this host.
-        var given = Set.of(host(affected));
-        Optional<Fix> fix = advisor.fix(new Goal.All(goals), given);
-        return fix.isEmpty() && goals.size() > 1 ? advisor.fix(goals.getLast(), given) : fix;
-    }
-
-    /// Extends the fix to the other hosts as far as they need the same step, and finds what it leaves.
-    private AuditFinding.Tried extended(
-            Fix ofWorst, Advisor advisor, Advisor present, EventSimulator events) {
-        Fix fix = ofWorst;
-        var left = new LinkedHashMap<NodeName, List<String>>();
-        List<String> leftOfWorst = notHelped(fix, worst, advisor);
-        left.put(host(worst), leftOfWorst);
-        int searches = 0;
+    private List<AuditFinding> advised(Forecast present, int mostSearches) {
+        Advisor ofPresent = Advisor.of(present);
+        Advisor advisor = forEvent(ofPresent, worst);
+        String cause = causes(advisor.forecast(), host(worst));
+        Fix fix = mostSearches > 0 ? fix(advisor, worst).orElse(null) : null;
+        if (fix == null) return List.of(finding.with(cause, Optional.empty()));
+        int searches = mostSearches - 1;
+        var helped = new HashSet<>(List.of(host(worst)));
         for (List<AffectedResource> affected : others) {
-            Advisor there = present.forWhatIf(schedule(affected, events));
-            if (!notHelped(fix, affected, there).isEmpty() && searches++ < MOST_SEARCHES) {
+            Advisor there = forEvent(ofPresent, affected);
+            boolean helps = there.reaches(fix, goal(affected));
+            // Another host may need the same step for other resources.
+            if (!helps && searches-- > 0) {
                 Fix soFar = fix;
-                fix = fix(there, affected).flatMap(it -> advisor.join(soFar, it)).orElse(fix);
+                fix = fix(forEvent(Advisor.of(present), affected), affected).flatMap(it -> advisor.join(soFar, it)).orElse(fix);
+                helps = fix != soFar && there.reaches(fix, goal(affected));
             }
-            left.put(host(affected), notHelped(fix, affected, there));
+            if (helps) helped.add(host(affected));
         }
-        left.values().removeIf(List::isEmpty);
-        return new AuditFinding.Tried(fix, worst.size() - leftOfWorst.size(), worst.size(), left);
+        var parts = all.stream().collect(Collectors.partitioningBy(it -> helped.contains(it.trial().host())));
+        var findings = new ArrayList<AuditFinding>();
+        findings.add(of(origin, parts.getOrDefault(true, List.of())).finding.with(cause, Optional.of(new AuditFinding.Tried(fix, worst.size()))));
+        List<AffectedResource> rest = parts.getOrDefault(false, List.of());
+        if (!rest.isEmpty()) findings.addAll(of(origin, rest).advised(present, mostSearches / 2));
+        return findings;
     }
 
-    private static List<String> notHelped(
-            Fix fix, List<AffectedResource> affected, Advisor advisor) {
-        return affected.stream()
-                .filter(it -> !advisor.reaches(fix, it.goal()))
-                .map(AffectedResource::resource)
-                .toList();
+    /// No fix may undo the drain or loss of the host.
+    private static Optional<Fix> fix(Advisor advisor, List<AffectedResource> affected) {
+        return advisor.fix(goal(affected), Set.of(host(affected)));
     }
 
-    private static Schedule schedule(List<AffectedResource> affected, EventSimulator events) {
-        EventImpact impact = affected.getFirst().trial();
-        return events.schedule(impact.host(), impact.event(), impact.policy());
+    private static Goal goal(List<AffectedResource> affected) {
+        return new Goal.All(affected.stream().map(AffectedResource::goal).toList());
+    }
+
+    private static Advisor forEvent(Advisor present, List<AffectedResource> affected) {
+        return present.forWhatIf(it -> affected.getFirst().trial().event().in(it, host(affected)));
     }
 
     private static NodeName host(List<AffectedResource> affected) {
@@ -105,9 +103,13 @@ record DraftFinding(
     }
 
     /// Summarizes the causes, without the event itself and its mere consequences.
-    private String causes(Schedule schedule, NodeName host) {
-        List<Cause> all = worst.getFirst().goal().causes(schedule.explanation());
-        var left = withoutEvent(all, host);
+    private String causes(Forecast forecast, NodeName host) {
+        Goal goal = worst.getFirst().goal();
+        List<Schedule> plans = goal.missedIn(forecast);
+        if (plans.isEmpty()) return finding.cause();
+        // What stays at first may have a passing reason beside the lasting one.
+        Schedule plan = goal instanceof Goal.Leaves ? plans.getLast() : plans.getFirst();
+        var left = withoutEvent(goal.causes(plan.explanation()), host);
         return left.isEmpty() ? finding.cause() : Cause.inBrief(left);
     }
 

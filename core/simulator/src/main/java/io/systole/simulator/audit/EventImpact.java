@@ -1,5 +1,7 @@
 package io.systole.simulator.audit;
 
+import io.systole.simulator.forecast.Forecast;
+
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.facts.hostfact.MemoryShortfall;
@@ -7,7 +9,6 @@ import io.systole.scheduler.result.explain.Cause;
 import io.systole.scheduler.result.explain.Explanation;
 import io.systole.scheduler.result.outage.HeldResource;
 import io.systole.scheduler.result.outage.ResourceImpact.Outage;
-import io.systole.simulator.TransitionForecast;
 import io.systole.simulator.remedy.Goal;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,13 +31,12 @@ public record EventImpact(
         List<Unpromoted> unpromoted,
         List<MemoryShortfall> overfills) {
     public record Unpromoted(String resource, String because) {
-        /// Returns the resources that lose their promoted instance for good. A promotion may come only in a later transition.
-        static List<Unpromoted> among(List<String> promoted, TransitionForecast forecast) {
+        /// Returns those of the resources that have no promoted instance at rest.
+        public static List<Unpromoted> among(List<String> promoted, Forecast forecast) {
             if (promoted.isEmpty()) return List.of();
             Explanation plan = forecast.first().explanation();
             var lost = new ArrayList<>(promoted);
-            lost.removeAll(plan.promoted());
-            if (!lost.isEmpty()) lost.removeAll(forecast.last().explanation().promoted());
+            lost.removeAll(forecast.last().explanation().promoted());
             return lost.stream()
                     .map(it ->
                             new Unpromoted(it, Cause.inBrief(new Goal.Promoted(it).causes(plan))))

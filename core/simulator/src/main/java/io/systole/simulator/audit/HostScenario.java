@@ -1,5 +1,8 @@
 package io.systole.simulator.audit;
 
+import io.systole.simulator.forecast.Forecast;
+import java.util.List;
+
 import io.systole.model.NodeName;
 import io.systole.simulator.Modification;
 
@@ -11,6 +14,11 @@ public enum HostScenario {
     LOST,
     /// The host is put back in service after a drain.
     RETURNED;
+
+    /// Supposes the event. A return begins where the drain of the host ends.
+    Forecast in(Forecast cluster, NodeName host) {
+        return (this == RETURNED ? DRAINED.in(cluster, host).afterwards() : cluster).supposing(List.of(to(host)));
+    }
 
     Modification to(NodeName host) {
         return switch (this) {

@@ -13,16 +13,12 @@ import java.util.stream.Stream;
 ///
 /// @param fixes the fixes by resource
 public record AdvisedImpact(ImpactReport report, Map<String, Fix> fixes) {
-    public static AdvisedImpact of(ImpactReport report, Supplier<Advisor> advice) {
-        var names =
-                Stream.concat(
-                                report.stays().stream().map(HeldResource::resource),
-                                report.outages().stream().map(ResourceImpact::resource))
-                        .toList();
-        if (names.isEmpty()) return withoutFixes(report);
-        Advisor advisor = advice.get();
+    public static AdvisedImpact of(ImpactReport report, Advisor advisor) {
         var fixes = new LinkedHashMap<String, Fix>();
-        for (String name : names) advisor.fix(name).ifPresent(it -> fixes.put(name, it));
+        for (HeldResource held : report.stays())
+            advisor.fixToLeave(held, report.stays()).ifPresent(it -> fixes.put(held.resource(), it));
+        for (ResourceImpact.Outage outage : report.outages())
+            advisor.fix(outage.resource()).ifPresent(it -> fixes.put(outage.resource(), it));
         return new AdvisedImpact(report, fixes);
     }
 

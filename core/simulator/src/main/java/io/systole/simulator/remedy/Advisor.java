@@ -1,5 +1,13 @@
 package io.systole.simulator.remedy;
 
+import java.util.function.UnaryOperator;
+
+import java.util.HashSet;
+
+import io.systole.simulator.forecast.Forecast;
+import io.systole.model.InstanceName;
+import io.systole.simulator.forecast.WorkMeter;
+
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -28,74 +36,76 @@ import java.util.stream.Stream;
 /// Finds fixes: changes of the cluster that would alter a plan, confirmed by simulation. Each has passed the [RemedyFilter].
 /// A step that can't be simulated is only named in an answer's outlook.
 ///
-/// Each simulation costs as much as a decision of the scheduler, so a larger cluster gets fewer simulations. Not thread-safe.
+/// Its budget counts work, so a larger cluster, or one that is hard to plan, gets fewer forecasts. Not thread-safe.
 public final class Advisor {
-    private static final int MOST_PLANS = 40;
-    private static final int FEWEST_PLANS = 4;
+    /// The budget for one goal, in the unit of [WorkMeter]. A large cluster gets at least [#FEWEST_ROUNDS].
+    private static final int WORK_PER_GOAL = 2_500;
 
-    /// The budget for one goal, as the number of plans times the number of resources.
-    private static final int WORK_PER_GOAL = 4_000;
+    private static final int FEWEST_ROUNDS = 5;
 
     /// All goals together may use the budget of this many goals.
-    private static final int GOALS = 3;
+    private static final int GOALS = 2;
 
-    private final Schedule schedule;
-    private final Explanation plan;
-    private final ConfiguredIds configured;
+    private final Forecast forecast;
     private final RemedySimulator simulator;
     private final RemedyFilter filter;
-
-    /// The most plans that may be simulated for one goal.
-    private final int budget;
-
-    /// The nodes that run resources before the plan. A fix for an outage must work with their drain or loss, not undo it.
-    private final Set<NodeName> occupied;
+    private final WorkMeter meter;
 
     /// The results of earlier searches, by goal and given nodes.
     private final Map<List<Object>, Optional<Fix>> searched = new HashMap<>();
 
-    private Advisor(RemedySimulator simulator, RemedyFilter filter) {
+    private Advisor(RemedySimulator simulator, RemedyFilter filter, WorkMeter meter) {
+        this.forecast = simulator.original();
         this.simulator = simulator;
         this.filter = filter;
-        this.schedule = simulator.original();
-        this.plan = schedule.explanation();
-        this.configured = new ConfiguredIds(schedule);
-        var outcomes = plan.outcomes();
-        this.occupied =
-                outcomes.stream().flatMap(it -> it.before().stream()).collect(Collectors.toSet());
-        this.budget =
-                Math.clamp(WORK_PER_GOAL / Math.max(1, outcomes.size()), FEWEST_PLANS, MOST_PLANS);
+        this.meter = meter;
     }
 
-    public static Advisor of(Schedule schedule) {
-        return of(schedule, new ConfiguredIds(schedule).clusterNodes().size() != 2);
+    /// Plans nothing before it is asked.
+    public static Advisor of(Forecast forecast) {
+        var meter = new WorkMeter();
+        var simulator = new RemedySimulator(forecast, meter);
+        return new Advisor(simulator, new RemedyFilter(simulator, simulator, UnaryOperator.identity()), meter);
     }
 
-    /// @param quorumOutlastsLoss whether the quorum holds when one host is lost, which the CIB of two hosts does not show
-    public static Advisor of(Schedule schedule, boolean quorumOutlastsLoss) {
-        var simulator = new RemedySimulator(schedule);
-        return new Advisor(simulator, new RemedyFilter(simulator, simulator, quorumOutlastsLoss));
+    public Forecast forecast() {
+        return forecast;
     }
 
-    public Schedule schedule() {
-        return schedule;
+    /// Returns an advisor for the forecast of a what-if event, such as a drain. The operator applies a fix before that event, so
+    /// the fix must pass the filter both with and without the event. Both advisors have one budget.
+    ///
+    /// @param event makes a forecast like `other` from one of this advisor's
+    public Advisor forWhatIf(Forecast other, UnaryOperator<Forecast> event) {
+        var whatIf = new RemedySimulator(other, meter);
+        return new Advisor(whatIf, filter.forWhatIf(whatIf, event), meter);
     }
 
-    /// Returns an advisor for the plan after a what-if event, such as a drain. The operator applies a fix before that event, so
-    /// the fix must pass the filter both with and without the event.
-    public Advisor forWhatIf(Schedule other) {
-        var whatIf = new RemedySimulator(other);
-        return new Advisor(whatIf, filter.forWhatIf(whatIf));
+    public Advisor forWhatIf(UnaryOperator<Forecast> event) {
+        return forWhatIf(event.apply(forecast), event);
     }
 
     /// Returns an advisor for the drain of this host, with all other hosts in service.
     public Advisor forDrainOf(NodeName host) {
-        return forWhatIf(simulator.drains().plan(schedule.input(), host));
+        return forWhatIf(it -> simulator.drains().drainOf(host, it));
+    }
+
+    private Explanation plan() {
+        return forecast.first().explanation();
+    }
+
+    private ConfiguredIds configured() {
+        return new ConfiguredIds(forecast.first());
+    }
+
+    /// Returns the nodes that run resources at the start. A fix for an outage must work with their drain or loss, not undo it.
+    private Set<NodeName> occupied() {
+        return plan().outcomes().stream().flatMap(it -> it.before().stream()).collect(Collectors.toSet());
     }
 
     /// Explains what happens to a resource and its parts, why, and what would fix it if something is wrong.
     public List<AdvisedAnswer<Why>> why(String resource) {
-        return plan.why(resource).stream().map(this::advised).toList();
+        return plan().why(resource).stream().map(this::advised).toList();
     }
 
     public AdvisedAnswer<Why> advised(Why why) {
@@ -105,7 +115,7 @@ public final class Advisor {
                 fix,
                 afterMaintenance(why)
                         .or(() -> quorumAdvice(why))
-                        .or(() -> UnsafeMigration.advice(why.causes(), plan))
+                        .or(() -> UnsafeMigration.advice(why.causes(), plan()))
                         .or(() -> fix.flatMap(this::leftDown)));
     }
 
@@ -116,7 +126,8 @@ public final class Advisor {
                 fix.remedies().getFirst().change() instanceof Change.Meta meta
                         && meta.name().equals("target-role");
         if (!(fix.goal() instanceof Goal.Runs) || isStart) return Optional.empty();
-        Schedule after = simulator.of(fix.remedies()).schedule();
+        Forecast fixed = simulator.of(fix.remedies());
+        Schedule after = fixed.last();
         Object step = fix.remedies().getFirst().step();
         List<String> names =
                 after.explanation().outcomes().stream()
@@ -124,8 +135,8 @@ public final class Advisor {
                         .map(it -> new Goal.Runs(it.name(), /* copies= */ 1))
                         .distinct()
                         .filter(it ->
-                                !it.isMet(after.explanation())
-                                        && new RemedyFinder(configured, after, it, Set.of())
+                                !it.isMet(fixed)
+                                        && new RemedyFinder(configured(), after, it, Set.of())
                                                 .of(it.causes(after.explanation())).stream()
                                                         .anyMatch(remedy ->
                                                                 remedy.step().equals(step)))
@@ -138,7 +149,7 @@ public final class Advisor {
 
     /// Whether a fix, which may be from another advisor, reaches this goal too.
     public boolean reaches(Fix fix, Goal goal) {
-        return simulator.reaches(goal, fix.remedies());
+        return filter.reaches(goal, fix.remedies());
     }
 
     /// Returns one fix that does what both do, if they are the same step and pass the filter together. `own` is from this advisor.
@@ -148,12 +159,12 @@ public final class Advisor {
 
     /// Explains why a resource does not run on a node, with a fix. Empty if there is no such resource or node.
     public Optional<AdvisedAnswer<WhyNot>> whyNot(String resource, NodeName node) {
-        return plan.whyNot(resource, node)
+        return plan().whyNot(resource, node)
                 .map(it ->
                         new AdvisedAnswer<>(
                                 it,
                                 it.verdict().isThere() ? Optional.empty() : fixFor(resource, node),
-                                UnsafeMigration.advice(it.obstacles(), plan)));
+                                UnsafeMigration.advice(it.obstacles(), plan())));
     }
 
     /// Returns a fix that brings the resource to the node. If more than a preference is in the way, such as a ban, the fix
@@ -161,7 +172,7 @@ public final class Advisor {
     public Optional<Fix> fixFor(String resource, NodeName node) {
         var allowed = new Goal.MayRunOn(resource, node);
         var there = new Goal.RunsOn(resource, node);
-        if (allowed.isMet(plan)) return fix(there);
+        if (allowed.isMet(forecast)) return fix(there);
         Optional<Fix> fix = fix(allowed);
         // If that fix also moves the resource there, it is advised for this stronger goal.
         return fix.flatMap(it ->
@@ -170,34 +181,42 @@ public final class Advisor {
 
     /// Returns a fix that avoids the outage of a resource, or lets it move if it is held.
     public Optional<Fix> fix(String resource) {
-        if (remainingPlans() <= 0) return Optional.empty();
-        return plan.why(resource).stream()
+        if (isSpent()) return Optional.empty();
+        return forecast.plans()
+                .flatMap(plan -> plan.explanation().why(resource).stream().limit(1).flatMap(it -> goal(it, plan).stream()))
+                .filter(it -> !it.isMet(forecast))
                 .findFirst()
-                .flatMap(this::goal)
-                .flatMap(goal -> fix(goal, occupied));
+                .flatMap(goal -> fix(goal, occupied()));
     }
 
-    /// Returns the resources that are held, or are unmanaged on a drained host, each with the fix that lets it move.
-    public static List<AdvisedAnswer<HeldResource>> stays(Schedule schedule) {
-        var stays = new ArrayList<>(schedule.unmanagedOnDrainedNodes());
-        if (!schedule.heldResources().isEmpty())
-            for (HeldResource held : schedule.impact().stays()) {
+    /// Returns the resources that are held at rest, or are unmanaged on a drained host, each with the fix that lets it move.
+    public List<AdvisedAnswer<HeldResource>> stays() {
+        Schedule last = forecast.last();
+        var stays = new ArrayList<>(last.unmanagedOnDrainedNodes());
+        if (!last.heldResources().isEmpty())
+            for (HeldResource held : last.impact().stays()) {
                 stays.removeIf(it -> it.resource().equals(held.resource()));
                 stays.add(held);
             }
-        if (stays.isEmpty()) return List.of();
-        var advisor = of(schedule);
-        return stays.stream()
-                .map(it ->
-                        new AdvisedAnswer<>(
-                                it.ofKind(advisor.reasonKey(it)), advisor.fix(it.resource())))
-                .toList();
+        return stays.stream().map(it -> new AdvisedAnswer<>(it.ofKind(reasonKey(it)), fixToLeave(it, stays))).toList();
+    }
+
+    /// A drained host is of no use until all have left it, so a fix must do that for all.
+    public Optional<Fix> fixToLeave(HeldResource held, List<HeldResource> all) {
+        if (!forecast.last().explanation().isDrained(held.node())) return fix(held.resource());
+        List<Goal> goals =
+                all.stream()
+                        .filter(it -> it.node().equals(held.node()))
+                        .<Goal>map(it -> new Goal.Leaves(InstanceName.base(it.resource()), it.node()))
+                        .distinct()
+                        .toList();
+        return fix(goals.size() == 1 ? goals.getFirst() : new Goal.All(goals), occupied()).or(() -> fix(held.resource()));
     }
 
     /// Returns a new [HeldResource#kind]: a key that is equal for held resources whose reasons are of the same types.
     private String reasonKey(HeldResource held) {
         var reasons =
-                plan.why(held.resource()).stream()
+                forecast.last().explanation().why(held.resource()).stream()
                         .flatMap(it -> Cause.reasons(it.causes()).stream());
         var kinds = reasons.map(it -> it.getClass().getSimpleName()).distinct().sorted().toList();
         // A single type of reason says only that the resource is held, so the kind is kept.
@@ -207,20 +226,21 @@ public final class Advisor {
     /// Returns a fix that reaches the goal. Ending a drain in progress is advised only if the drain would leave the resource
     /// stopped, and nothing else helps.
     public Optional<Fix> fix(Goal goal) {
-        if (goal.avoidsInterruption() || goal instanceof Goal.Leaves) return fix(goal, occupied);
+        if (goal.avoidsInterruption() || goal instanceof Goal.Leaves) return fix(goal, occupied());
         var draining =
-                goal.outcomes(plan).stream()
+                goal.outcomes(plan()).stream()
                         .flatMap(it -> it.before().stream())
-                        .filter(it -> goal instanceof Goal.Runs && plan.isDrained(it))
+                        .filter(it -> goal instanceof Goal.Runs && plan().isDrained(it))
                         .collect(Collectors.toSet());
         return fix(goal, draining).or(() -> fix(goal, /* given= */ Set.of()));
     }
 
-    /// Searches for a fix that reaches the goal, within the budget. Empty if the plan reaches the goal already.
+    /// Searches for a fix that reaches the goal, within the budget. Empty if the forecast reaches the goal already.
     ///
     /// @param given nodes whose drain or loss the query assumes; no fix may undo that drain or loss
     public Optional<Fix> fix(Goal goal, Set<NodeName> given) {
-        if (goal.isMet(plan)) return Optional.empty();
+        if (goal.isMet(forecast)) return Optional.empty();
+        long limit = meter.work() + budget();
         return searched.computeIfAbsent(
                 List.of(goal, given),
                 _ ->
@@ -228,9 +248,17 @@ public final class Advisor {
                                         simulator,
                                         filter,
                                         goal,
-                                        tried -> new RemedyFinder(configured, tried, goal, given),
-                                        Math.min(budget, remainingPlans()))
+                                        tried -> new RemedyFinder(configured(), tried, goal, withFenced(given, tried)),
+                                        () -> meter.work() >= limit || isSpent())
                                 .run());
+    }
+
+    /// A host that is lost at the start is merely offline in later plans. Its return is no fix for its loss.
+    private Set<NodeName> withFenced(Set<NodeName> given, Schedule later) {
+        var gone = new HashSet<>(given);
+        for (NodeName it : plan().observation().nodes())
+            if (plan().isLost(it) && !later.explanation().isLost(it)) gone.add(it);
+        return gone;
     }
 
     /// Simulates a change that a caller such as a risk proposes. Returns the change as a fix if it passes the filter.
@@ -239,13 +267,13 @@ public final class Advisor {
     }
 
     public Optional<Fix> confirm(Goal goal, Function<RemedyFactory, Stream<Remedy>> proposal) {
-        return filter.pass(goal, proposal.apply(new RemedyFactory(configured)).toList());
+        return filter.pass(goal, proposal.apply(new RemedyFactory(configured())).toList());
     }
 
     /// Describes the effects of a change, whether or not it may be advised: `n1 is fenced, erp starts on n2`. Empty if it has
     /// none.
     public Optional<String> preview(Function<RemedyFactory, Stream<Remedy>> proposal) {
-        return preview(proposal.apply(new RemedyFactory(configured)).toList(), _ -> true);
+        return preview(proposal.apply(new RemedyFactory(configured())).toList(), _ -> true);
     }
 
     private Optional<String> preview(List<Remedy> remedies, Predicate<Outcome> which) {
@@ -269,11 +297,11 @@ public final class Advisor {
                         .filter(it ->
                                 it.reason() instanceof Reason.Unmanaged left && left.maintenance())
                         .map(it ->
-                                new RemedyFinder(configured, schedule, Goal.none(), Set.of())
+                                new RemedyFinder(configured(), forecast.first(), Goal.none(), Set.of())
                                         .of(List.of(it)))
                         .findFirst()
                         .orElse(List.of());
-        if (endOfMaintenance.isEmpty() || own.before().isEmpty() || remainingPlans() <= 0)
+        if (endOfMaintenance.isEmpty() || own.before().isEmpty() || isSpent())
             return Optional.empty();
         return preview(
                         endOfMaintenance,
@@ -286,18 +314,27 @@ public final class Advisor {
         return Cause.reasons(why.causes()).stream()
                 .flatMap(it ->
                         it instanceof Reason.NoQuorum quorum
-                                ? quorum.ifHostStaysOff(configured.clusterNodes().size()).stream()
+                                ? quorum.ifHostStaysOff(configured().clusterNodes().size()).stream()
                                 : Stream.empty())
                 .findFirst();
     }
 
-    private int remainingPlans() {
-        return GOALS * budget - simulator.plans();
+    private long budget() {
+        return Math.max(WORK_PER_GOAL, FEWEST_ROUNDS * forecast.first().size());
+    }
+
+    private boolean isSpent() {
+        return meter.work() >= GOALS * budget();
     }
 
     /// Derives the goal that an operator who asks about this outcome would have. Empty if there is no problem, or if it is too
     /// late to avoid the harm.
     public Optional<Goal> goal(Why why) {
+        return goal(why, forecast.first());
+    }
+
+    private Optional<Goal> goal(Why why, Schedule schedule) {
+        Explanation plan = schedule.explanation();
         Outcome outcome = why.outcome();
         String name = outcome.name();
         var direct = why.causes().stream().map(Cause::reason).toList();
@@ -319,7 +356,7 @@ public final class Advisor {
             return Optional.of(new Goal.AsPreferred(name));
         var instances = plan.outcomes(name);
         for (NodeName node : outcome.before())
-            if (outcome.after().contains(node) && shouldLeave(why, node))
+            if (outcome.after().contains(node) && shouldLeave(why, node, plan))
                 return Optional.of(new Goal.Leaves(name, node));
         // For a clone, the goal is one more running instance than the plan has.
         if (!outcome.healthy())
@@ -336,7 +373,7 @@ public final class Advisor {
 
     /// Whether a resource that stays on the node ought to leave it: the node is drained, the move is stuck, or a hold
     /// prevents the move.
-    private boolean shouldLeave(Why why, NodeName node) {
+    private static boolean shouldLeave(Why why, NodeName node, Explanation plan) {
         if (plan.isDrained(node)) return true;
         Outcome outcome = why.outcome();
         if (outcome.healthy() && outcome.isStuck() && !outcome.is(ResourceChange.Verb.PROMOTE))
@@ -354,7 +391,7 @@ public final class Advisor {
     /// count, because it can be repeated.
     private boolean makesOutageUnavoidable(Reason reason) {
         if (reason instanceof Reason.Failure failure)
-            return !failure.isMonitorTimeout() || schedule.input().policy() != Policy.CONTINUITY;
+            return !failure.isMonitorTimeout() || forecast.start().policy() != Policy.CONTINUITY;
         return reason instanceof Reason.NodeUnfit node && !node.answers();
     }
 }

@@ -116,15 +116,11 @@ final class ChangeApplier {
     /// Adds the constraint of a move. An existing pin has the same id, and is kept. A move that is not live also disables
     /// live migration, and gives consent to the restart.
     private static Element moved(Element root, Change.Move move) {
-        Score score = Score.parse(RequestedLocation.MOVE_SCORE).orElseThrow();
+        String id = RequestedLocation.PREFER + move.resource();
+        Element host = Element.of("expression", "id", id + "-host", "attribute", "#uname", "operation", "eq", "value", move.node().value());
         Element rule =
-                location(
-                        new Change.Location(
-                                RequestedLocation.PREFER + move.resource(),
-                                move.resource(),
-                                move.node(),
-                                score,
-                                Role.STARTED));
+                Element.of("rsc_location", "id", id, "rsc", move.resource())
+                        .adding(Element.of("rule", "id", id + "-rule", "score", RequestedLocation.MOVE_SCORE).adding(host));
         Element moved =
                 section(root, "constraints", all -> TreeEdit.childWithId(all, rule, it -> it));
         return move.isLive()

@@ -1,5 +1,8 @@
 package io.systole.simulator.remedy;
 
+import java.util.function.BooleanSupplier;
+import io.systole.simulator.forecast.Forecast;
+
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.result.explain.Outcome;
 import java.util.ArrayList;
@@ -27,31 +30,27 @@ final class FixSearch {
     /// Gives the finder that proposes remedies for a plan.
     private final Function<Schedule, RemedyFinder> finder;
 
-    private final int budget;
+    /// Whether the work that may be spent on the goal is used up. It is asked before each forecast.
+    private final BooleanSupplier isSpent;
 
-    /// The value of the simulator's count of plans at which the budget is used up.
-    private final int lastPlan;
-
-    /// @param budget how many plans may be made, besides those of the filter
     FixSearch(
             RemedySimulator simulator,
             RemedyFilter filter,
             Goal goal,
             Function<Schedule, RemedyFinder> finder,
-            int budget) {
+            BooleanSupplier isSpent) {
         this.simulator = simulator;
         this.filter = filter;
         this.goal = goal;
         this.finder = finder;
-        this.budget = budget;
-        this.lastPlan = simulator.plans() + budget;
+        this.isSpent = isSpent;
     }
 
     /// Returns the mildest fix. Among equally mild ones, it picks the one that leaves the fewest resources interrupted.
     Optional<Fix> run() {
         Fix best = null;
         for (List<Remedy> step : steps()) {
-            if (simulator.plans() >= lastPlan) break;
+            if (isSpent.getAsBoolean()) break;
             // A later step is no better if the best fix interrupts nothing, or is milder.
             if (best != null
                     && (interruptions(best.remedies()) == 0
@@ -67,7 +66,7 @@ final class FixSearch {
     }
 
     private long interruptions(List<Remedy> step) {
-        return simulator.of(step).schedule().explanation().outcomes().stream()
+        return simulator.of(step).changes().stream()
                 .filter(Outcome::disturbed)
                 .count();
     }
@@ -101,8 +100,11 @@ final class FixSearch {
                 .toList();
     }
 
-    private List<Remedy> proposed(Schedule plan) {
-        return finder.apply(plan).of(goal.causes(plan.explanation()));
+    private List<Remedy> proposed(Forecast forecast) {
+        return goal.missedIn(forecast).stream()
+                .flatMap(plan -> finder.apply(plan).of(goal.causes(plan.explanation())).stream())
+                .distinct()
+                .toList();
     }
 
     /// Joins two lists of remedies, and keeps only the first remedy for each subject.
@@ -117,20 +119,19 @@ final class FixSearch {
     /// Extends the step to further resources until it reaches the goal. Empty if the goal needs a different change, too.
     private Optional<List<Remedy>> extended(List<Remedy> step, int extensions) {
         if (simulator.reaches(goal, step)) return Optional.of(step);
-        if (extensions == 0 || simulator.plans() >= lastPlan) return Optional.empty();
+        if (extensions == 0 || isSpent.getAsBoolean()) return Optional.empty();
         var same =
-                proposed(simulator.of(step).schedule()).stream()
+                proposed(simulator.of(step)).stream()
                         .filter(it -> it.step().equals(step.getFirst().step()))
                         .toList();
         List<Remedy> more = union(step, same);
         return more.size() > step.size() ? extended(more, extensions - 1) : Optional.empty();
     }
 
-    /// Drops the remedies that the goal does not need. Each test takes a plan, so a step with more remedies than the budget
-    /// is left as it is.
+    /// Drops the remedies that the goal does not need, as far as the budget goes.
     private List<Remedy> withoutRedundant(List<Remedy> step) {
-        if (step.size() == 1 || step.size() > budget) return step;
         for (Remedy spare : step.reversed()) {
+            if (step.size() == 1 || isSpent.getAsBoolean()) break;
             List<Remedy> others = step.stream().filter(it -> !it.equals(spare)).toList();
             if (simulator.reaches(goal, others)) return withoutRedundant(others);
         }

@@ -1,5 +1,9 @@
 package io.systole.simulator.remedy;
 
+import io.systole.simulator.forecast.Forecast;
+import io.systole.scheduler.Schedule;
+import java.util.stream.Stream;
+
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.scheduler.result.explain.Cause;
@@ -10,7 +14,7 @@ import io.systole.scheduler.result.explain.WhyNot;
 import java.util.List;
 import java.util.Optional;
 
-/// A condition on a plan that a fix must achieve, such as that a resource runs or leaves a node. Goals name resources without
+/// A condition on a forecast that a fix must achieve, such as that a resource runs or leaves a node. Goals name resources without
 /// instance numbers, because the instances of a clone may swap their numbers from plan to plan.
 public sealed interface Goal {
     /// @param copies the minimum number of running instances
@@ -75,8 +79,36 @@ public sealed interface Goal {
                         && goals.stream().anyMatch(Goal::avoidsInterruption));
     }
 
-    /// Whether the plan achieves the goal.
-    default boolean isMet(Explanation plan) {
+    /// Whether the goal is achieved when the cluster is at rest, and nothing on the way is against it.
+    default boolean isMet(Forecast forecast) {
+        return switch (this) {
+            case All(var goals) -> goals.stream().allMatch(it -> it.isMet(forecast));
+            case RunsUnfenced _ -> isMet(forecast.first().explanation());
+            case Spared(var name, _) ->
+                    forecast.plans().allMatch(it -> isMet(it.explanation())) && new Runs(name, /* copies= */ 1).isMet(forecast);
+            case Runs _, RunsOn _, MayRunOn _, Promoted _, Leaves _, AsPreferred _, Stopped _ -> {
+                Schedule last = forecast.last();
+                // What the last plan has yet to do may never happen.
+                yield isMet(last.explanation())
+                        && (!last.graph().hasWork() || outcomes(last.explanation()).stream().allMatch(it -> it.change().isEmpty()));
+            }
+        };
+    }
+
+    /// Returns the plans whose causes keep the forecast from the goal: the first that misses it, and the last.
+    default List<Schedule> missedIn(Forecast forecast) {
+        Stream<Schedule> first = forecast.plans().filter(it -> !isMet(it.explanation())).limit(1);
+        return (avoidsInterruption() && !(this instanceof All) ? first : Stream.concat(first, Stream.of(forecast.last()))).distinct().toList();
+    }
+
+    /// Returns the changes of the resources that the goal concerns or, if there are none, their present state.
+    default List<Outcome> outcomes(Forecast forecast) {
+        var changes = forecast.plans().flatMap(it -> outcomes(it.explanation()).stream()).filter(it -> it.change().isPresent()).toList();
+        return changes.isEmpty() ? outcomes(forecast.first().explanation()) : changes;
+    }
+
+    /// Whether one plan achieves the goal, or does nothing against it.
+    private boolean isMet(Explanation plan) {
         var outcomes = outcomes(plan);
         return switch (this) {
             case Runs it -> Runs.count(outcomes) >= it.copies();
@@ -96,17 +128,10 @@ public sealed interface Goal {
             case Promoted _ ->
                     outcomes.stream().anyMatch(it -> it.healthy() && it.role() == Role.PROMOTED);
             case Spared _ ->
-                    !outcomes.isEmpty()
-                            && outcomes.stream()
-                                    .allMatch(it ->
-                                            it.healthy()
-                                                    && !it.disturbed()
-                                                    && it.status() == Outcome.Status.HAPPENS);
+                    outcomes.stream().allMatch(it -> it.healthy() && !it.disturbed() && it.status() == Outcome.Status.HAPPENS);
             case Leaves(var name, var node) ->
-                    (outcomes.stream().anyMatch(Outcome::healthy)
-                                    || plan.observation()
-                                            .metaAttribute(name, "on-drain")
-                                            .equals(Optional.of("stop")))
+                    (plan.outcomes(name).stream().anyMatch(Outcome::healthy)
+                                    || plan.observation().metaAttribute(name, "on-drain").equals(Optional.of("stop")))
                             && outcomes.stream().noneMatch(it -> it.after().contains(node));
             case Stopped _ -> outcomes.stream().allMatch(it -> it.after().isEmpty());
             case AsPreferred _ ->
@@ -149,8 +174,9 @@ public sealed interface Goal {
             case Stopped it -> plan.outcomes(it.resource());
             case RunsOn(var name, var node) ->
                     plan.outcomes(name).stream().filter(it -> it.after().contains(node)).toList();
+            // What is no instance may have migrated meanwhile.
             case Spared(var name, var node) ->
-                    plan.outcomes(name).stream().filter(it -> it.before().contains(node)).toList();
+                    plan.outcomes(name).stream().filter(it -> it.before().contains(node) || it.resource().equals(it.name())).toList();
             case All(var goals) ->
                     goals.stream().flatMap(it -> it.outcomes(plan).stream()).distinct().toList();
         };

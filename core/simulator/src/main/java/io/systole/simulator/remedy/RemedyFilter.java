@@ -1,5 +1,8 @@
 package io.systole.simulator.remedy;
 
+import io.systole.simulator.forecast.Forecast;
+import java.util.function.UnaryOperator;
+
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.result.explain.Explanation;
@@ -9,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Decides whether a step may be advised as a [Fix]. A step is one remedy, or the same change for several resources. The filter
-/// compares the plans with and without the step, so it judges results, not kinds of remedies. [FixSearch] also ensures that no
+/// compares the forecasts with and without the step, so it judges results, not kinds of remedies. [FixSearch] also ensures that no
 /// part of the step is redundant, and that the step is the mildest.
 final class RemedyFilter {
     /// The only implementation of [Fix].
@@ -42,32 +45,38 @@ final class RemedyFilter {
 
     private final RemedySimulator present;
     private final RemedySimulator whatIf;
-    private final boolean quorumOutlastsLoss;
+    private final UnaryOperator<Forecast> event;
 
     /// @param present the cluster to which the advice is applied
     /// @param whatIf  the cluster that the query is about, such as one with a host lost; often the same as `present`
-    /// @param quorumOutlastsLoss whether the quorum is known to hold when one host is lost
-    RemedyFilter(RemedySimulator present, RemedySimulator whatIf, boolean quorumOutlastsLoss) {
+    /// @param event   makes the what-if from a forecast of the present
+    RemedyFilter(RemedySimulator present, RemedySimulator whatIf, UnaryOperator<Forecast> event) {
+        this.event = event;
         this.present = present;
         this.whatIf = whatIf;
-        this.quorumOutlastsLoss = quorumOutlastsLoss;
     }
 
     /// Returns the filter for a what-if that follows this filter's.
-    RemedyFilter forWhatIf(RemedySimulator other) {
-        return new RemedyFilter(whatIf, other, quorumOutlastsLoss);
+    RemedyFilter forWhatIf(RemedySimulator other, UnaryOperator<Forecast> next) {
+        return new RemedyFilter(whatIf, other, next);
+    }
+
+    /// The step is taken before the event. If the cluster then changes, as by a start that takes the new room, the event meets another state.
+    boolean reaches(Goal goal, List<Remedy> step) {
+        return whatIf.reaches(goal, step)
+                && (present == whatIf || present.changes(step).isEmpty() || goal.isMet(event.apply(present.of(step).afterwards())));
     }
 
     /// Returns the step as a fix if it reaches the goal, breaks no constraint, fences no host, and makes no later drain
     /// worse. `docs/reference/answers.md` lists these rules.
     Optional<Fix> pass(Goal goal, List<Remedy> step) {
-        if (!isOneStep(step) || !whatIf.reaches(goal, step)) return Optional.empty();
+        if (!isOneStep(step) || !reaches(goal, step)) return Optional.empty();
         for (RemedySimulator cluster : List.of(whatIf, present))
             if (breaksConstraint(cluster, step)
                     || fences(cluster, step)
                     || StorageGuard.rejects(cluster, step)) return Optional.empty();
-        var result = goal.outcomes(whatIf.of(step).schedule().explanation());
-        if (endsRecovery(step) || onlyStallsDrain(goal, step, result)) return Optional.empty();
+        var result = goal.outcomes(whatIf.of(step));
+        if (endsRecovery(step) || onlyStallsDrain(goal, step)) return Optional.empty();
         // A step that only drains or returns hosts, or cleans up fence devices is taken as
         // harmless for drains. A new tie to storage is worth a worse drain. For any other step the
         // drains are simulated.
@@ -79,27 +88,18 @@ final class RemedyFilter {
                                         || it.change() instanceof Change.NewConstraint);
         // With `mayHold`, a step that sets `on-drain=stay` may block a drain that would otherwise
         // leave the resource down.
-        if (mayWorsenDrains
-                && present.drains()
-                        .worsens(
-                                present.of(step).schedule(),
-                                /* likely= */ hostsOf(result, step),
-                                /* mayHold= */ step.getFirst().holds())) return Optional.empty();
-        return Optional.of(
-                new Passed(
-                        goal,
-                        step,
-                        consequences(
-                                step,
-                                result,
-                                mayWorsenDrains ? present.drains().untriedHosts() : 0)));
+        var drains =
+                mayWorsenDrains
+                        ? present.drains().judge(present.of(step), /* likely= */ hostsOf(result, step), /* mayHold= */ step.getFirst().holds())
+                        : new DrainGuard.Verdict(/* isWorse= */ false, /* untriedHosts= */ 0);
+        return drains.isWorse() ? Optional.empty() : Optional.of(new Passed(goal, step, consequences(step, result, drains.untriedHosts())));
     }
 
     /// Whether the step makes recovery depend on a quorum that ends with the loss of a host.
     private boolean endsRecovery(List<Remedy> step) {
-        return !quorumOutlastsLoss
-                && ignoresQuorum(present.original())
-                && !ignoresQuorum(present.of(step).schedule());
+        return !present.original().surroundings().quorumOutlastsLoss()
+                && ignoresQuorum(present.original().first())
+                && !ignoresQuorum(present.of(step).first());
     }
 
     private static boolean ignoresQuorum(Schedule plan) {
@@ -112,16 +112,16 @@ final class RemedyFilter {
     }
 
     /// Whether a resource is spared only because it no longer leaves its drained host.
-    private boolean onlyStallsDrain(Goal goal, List<Remedy> step, List<Outcome> result) {
-        Explanation plan = whatIf.of(step).schedule().explanation();
+    private boolean onlyStallsDrain(Goal goal, List<Remedy> step) {
+        Explanation plan = whatIf.of(step).last().explanation();
         return goal.avoidsInterruption()
                 && !step.getFirst().holds()
-                && result.stream().anyMatch(it -> it.after().stream().anyMatch(plan::isDrained));
+                && goal.outcomes(plan).stream().anyMatch(it -> it.after().stream().anyMatch(plan::isDrained));
     }
 
     private boolean cleansFenceDevice(Remedy remedy) {
         return remedy.change() instanceof Change.CleanUp it
-                && present.original().input().cib().resources().isFenceDevice(it.resource());
+                && present.original().start().cib().resources().isFenceDevice(it.resource());
     }
 
     /// Whether the remedies are the same change for several resources, or are all carried out by the same command.
@@ -132,11 +132,11 @@ final class RemedyFilter {
 
     private boolean breaksConstraint(RemedySimulator cluster, List<Remedy> step) {
         return new ConstraintGuard(
-                        new ConfiguredIds(cluster.original()),
+                        new ConfiguredIds(cluster.original().first()),
                         cluster.effects(),
                         step,
                         /* isAskedAbout= */ cluster == whatIf)
-                .rejects(cluster.of(step).schedule().explanation().constraintEffects());
+                .rejects(cluster.of(step).last().explanation().constraintEffects());
     }
 
     /// Whether the step causes a fencing that is not allowed. A repair by hand, such as restoring the quorum, may cause a
@@ -148,7 +148,7 @@ final class RemedyFilter {
     /// Returns the hosts that run the resources which the step concerns. Their drains are the most likely to get worse, and are
     /// simulated first, because the number of simulations is limited.
     private List<NodeName> hostsOf(List<Outcome> result, List<Remedy> step) {
-        Explanation plan = present.of(step).schedule().explanation();
+        Explanation plan = present.of(step).last().explanation();
         var changed =
                 step.stream()
                         .flatMap(it ->
@@ -191,7 +191,7 @@ final class RemedyFilter {
     private List<Outcome> atOnce(
             List<Remedy> step, List<Outcome> result, List<Outcome> interrupted) {
         if (step.stream().allMatch(Remedy::switchesHost)) return List.of();
-        Explanation plan = present.of(step).schedule().explanation();
+        Explanation plan = present.of(step).last().explanation();
         var intended =
                 step.stream()
                         .flatMap(it -> it.activated().stream())

@@ -1,5 +1,8 @@
 package io.systole.simulator.remedy;
 
+import io.systole.simulator.forecast.Forecast;
+import io.systole.scheduler.result.explain.Reason;
+
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.facts.storage.StorageUse;
@@ -12,8 +15,8 @@ final class StorageGuard {
     private StorageGuard() {}
 
     static boolean rejects(RemedySimulator cluster, List<Remedy> step) {
-        Schedule changed = cluster.of(step).schedule();
-        if (!cluster.original().explanation().oldData().containsAll(changed.explanation().oldData())
+        Schedule changed = cluster.of(step).first();
+        if (!oldData(cluster.original()).containsAll(oldData(cluster.of(step)))
                 && !step.stream().allMatch(Remedy::isRepair)) return true;
         if (step.stream().anyMatch(it -> it.change().constraint().isPresent())
                 && loosensTie(cluster.storageUses(), changed)) return true;
@@ -27,6 +30,10 @@ final class StorageGuard {
                                                 .anyMatch(use ->
                                                         use.user().equals(it.resource())
                                                                 && !use.lacks().isEmpty()));
+    }
+
+    private static List<Reason.OldData> oldData(Forecast forecast) {
+        return forecast.plans().flatMap(it -> it.explanation().oldData().stream()).toList();
     }
 
     private static boolean loosensTie(List<StorageUse> before, Schedule changed) {

@@ -1,5 +1,10 @@
 package io.systole.simulator.audit;
 
+import io.systole.simulator.forecast.Forecast;
+import io.systole.simulator.Modification;
+import io.systole.scheduler.Scheduler;
+import io.systole.simulator.forecast.Surroundings;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,7 +20,6 @@ import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import io.systole.simulator.RunOutcome;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationRequest;
-import io.systole.simulator.TransitionForecast;
 import io.systole.simulator.remedy.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,13 +38,35 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AuditTest {
     private static final Instant PRESENT = Instant.parse("2026-07-01T08:00:00Z");
 
-    private static final Audit.Workers ONE_BY_ONE =
-            new Audit.Workers() {
+    /// The quorum always holds, and each fencing works.
+    private static final Surroundings FAVOURABLE =
+            new Surroundings() {
                 @Override
-                public <T> List<T> all(Audit.Stage stage, List<Supplier<T>> work) {
-                    return work.stream().map(Supplier::get).toList();
+                public List<Modification> reactionTo(Cib cib) {
+                    return List.of();
                 }
+
+                @Override
+                public boolean canFence(Cib cib, NodeName host) {
+                    return true;
+                }
+
+                @Override
+                public boolean quorumOutlastsLoss() {
+                    return true;
+                }
+
+                @Override
+                public void beforePlan() {}
             };
+
+    private static Forecast forecast(Cib cib, Policy policy) {
+        return Forecast.of(new Schedule.Input(cib, PRESENT, policy, false), () -> Scheduler.observe(cib, PRESENT, policy), FAVOURABLE);
+    }
+
+    private static Audit audit(Cib cib) {
+        return Audit.of(forecast(cib, Scheduler.policyOf(cib, PRESENT).orElse(Policy.PACEMAKER)), true, Audit.Workers.ONE_BY_ONE);
+    }
 
     private static Cib example(String name) throws IOException {
         Path file = Path.of(System.getProperty("systole.home", "../.."), "examples", name + ".xml");
@@ -56,7 +82,7 @@ class AuditTest {
 
     @Test
     void drainingTheHostOfADatabaseRestartsVirtualMachinesOnOtherHosts() throws IOException {
-        var audit = Audit.of(example("audit/database"), PRESENT, ONE_BY_ONE);
+        var audit = audit(example("audit/database"));
         AuditFinding worst = audit.findings().getFirst();
         assertEquals(HostScenario.DRAINED, worst.event());
         assertEquals(List.of(new NodeName("alpha")), worst.hosts());
@@ -67,26 +93,19 @@ class AuditTest {
     @Test
     void whatStartsInALaterTransitionDoesNotStayDown() {
         var host = new NodeName("n1");
-        Cib atRest =
-                new TransitionForecast(
-                                Simulation.schedule(
-                                        crowded(), List.of(), Policy.CONTINUITY, PRESENT))
-                        .last()
-                        .input()
-                        .cib();
-        var events = new EventSimulator(atRest, PRESENT);
+        var events = new EventSimulator(forecast(crowded(), Policy.CONTINUITY).afterwards());
 
         // Room is made for app only when db has some.
         assertTrue(
                 staysDown(
                         "app",
-                        events.schedule(host, HostScenario.LOST, Policy.CONTINUITY)
+                        HostScenario.LOST.in(events.present(), host).first()
                                 .impact()
                                 .outages()));
         assertFalse(
                 staysDown(
                         "app",
-                        events.simulate(host, HostScenario.LOST, Policy.CONTINUITY).outages()));
+                        events.simulate(host, HostScenario.LOST).outages()));
     }
 
     /// db and app fill n1. Each fits on n2 or n3 after five migrations, and one transition has at most eight.
@@ -153,7 +172,7 @@ class AuditTest {
     void exactlyTheReportedInterruptionsHappen(String name) throws IOException {
         Cib cib = example(name);
         Set<String> cloned = cloned(cib);
-        for (EventImpact trial : Audit.of(cib, PRESENT, ONE_BY_ONE).trials()) {
+        for (EventImpact trial : audit(cib).trials()) {
             if (trial.event() == HostScenario.RETURNED) continue;
             var reported = names(trial.outages(), trial);
             var stopped = stopped(cib, trial);
@@ -213,13 +232,13 @@ class AuditTest {
     @ValueSource(strings = {"audit/database", "office/cib"})
     void everyRemedyAvoidsInterruptions(String name) throws IOException {
         Cib cib = example(name);
-        var events = new EventSimulator(cib, PRESENT);
-        for (AuditFinding finding : Audit.of(cib, PRESENT, ONE_BY_ONE).findings())
+        var events = new EventSimulator(forecast(cib, Policy.PACEMAKER));
+        for (AuditFinding finding : audit(cib).findings())
             for (AuditFinding.Tried tried : finding.remedy().stream().toList()) {
                 int before =
                         unexpectedOutages(
                                 finding,
-                                host -> events.simulate(host, finding.event(), Policy.PACEMAKER));
+                                host -> events.simulate(host, finding.event()));
                 int after =
                         unexpectedOutages(
                                 finding,
@@ -232,8 +251,8 @@ class AuditTest {
                                                                     PRESENT,
                                                                     Policy.PACEMAKER,
                                                                     false));
-                                    return new EventSimulator(changed.cib(), PRESENT)
-                                            .simulate(host, finding.event(), changed.policy());
+                                    return new EventSimulator(forecast(changed.cib(), changed.policy()))
+                                            .simulate(host, finding.event());
                                 });
                 assertTrue(after < before, tried.fix().command());
             }

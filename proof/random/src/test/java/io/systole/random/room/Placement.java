@@ -1,5 +1,7 @@
 package io.systole.random.room;
 
+import io.systole.random.Transitions;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -11,7 +13,6 @@ import io.systole.model.Policy;
 import io.systole.random.continuity.Invariants;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
-import io.systole.simulator.TransitionForecast;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,12 +52,12 @@ record Placement(
     /// @throws AssertionError if it never is, or if a plan breaks a promise
     static Placement byScheduler(FullCluster cluster) {
         List<String> names = cluster.vms().stream().map(FullCluster.Vm::name).toList();
-        var forecast =
-                new TransitionForecast(
+        var plans =
+                Transitions.from(
                         Scheduler.schedule(cluster.cib(), SmallCluster.NOW, Policy.CONTINUITY));
         var stopped = new TreeSet<Integer>();
         int migrations = 0;
-        for (Schedule plan : forecast) {
+        for (Schedule plan : plans) {
             if (!plan.graph().hasWork()) break;
             assertEquals(
                     List.of(),
@@ -66,8 +67,8 @@ record Placement(
             for (var it : plan.impact().outages())
                 if (names.contains(it.resource())) stopped.add(names.indexOf(it.resource()));
         }
-        assertFalse(forecast.last().graph().hasWork(), "the cluster does not come to rest");
-        Element end = forecast.last().input().cib().root();
+        assertFalse(plans.getLast().graph().hasWork(), "the cluster does not come to rest");
+        Element end = plans.getLast().input().cib().root();
         var active = ActiveOnHost.in(end);
         List<Integer> hosts =
                 names.stream()

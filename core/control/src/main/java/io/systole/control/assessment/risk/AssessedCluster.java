@@ -79,7 +79,7 @@ final class AssessedCluster {
     void examine(Fencer fencer, Audit.Workers workers, Optional<Boolean> isEnabled) {
         fencing = HostFencing.of(fencer, snapshot());
         isDaemonEnabled = isEnabled;
-        if (!isTooLargeToAudit()) audit(snapshot().afterRunningWork(), workers);
+        if (!isTooLargeToAudit()) audit(snapshot().afterRunningWork(), /* comparesPolicies= */ false, workers);
     }
 
     boolean isTooLargeToAudit() {
@@ -87,11 +87,11 @@ final class AssessedCluster {
     }
 
     /// Adds the audit of this state. In a cluster that recovers nothing, each simulation would only show that again.
-    void audit(Snapshot state, Audit.Workers workers) {
+    void audit(Snapshot state, boolean comparesPolicies, Audit.Workers workers) {
         audit =
                 Optional.of(
                         canRecover()
-                                ? Audit.of(state.cib(), state.policy(), state.now(), workers)
+                                ? Audit.of(state.forecast(), comparesPolicies, workers)
                                 : new Audit(
                                         state.policy(),
                                         List.of(),
@@ -289,19 +289,17 @@ final class AssessedCluster {
 
     // ---- Fixes.
 
-    /// Two hosts keep the quorum after a loss only with `two_node` or a quorum device.
     boolean quorumOutlastsLoss() {
-        return snapshot().clusterNodes().size() != 2
-                || snapshot().votes().filter(it -> it.isTwoNode() || it.device() > 0).isPresent();
+        return advisor().forecast().surroundings().quorumOutlastsLoss();
     }
 
     Advisor advisor() {
-        if (advisor == null) advisor = Advisor.of(snapshot().schedule(), quorumOutlastsLoss());
+        if (advisor == null) advisor = snapshot().advisor();
         return advisor;
     }
 
     Explanation plan() {
-        return advisor().schedule().explanation();
+        return advisor().forecast().first().explanation();
     }
 
     /// Returns the change as a next step, which has a command if the [Advisor]'s simulation accepts it.

@@ -70,9 +70,11 @@ public final class Assessment {
     }
 
     /// Assesses and audits a saved CIB of any size.
-    public static AuditReport audit(Snapshot saved, Audit.Workers workers) {
-        var cluster = new AssessedCluster(ClusterView.atRest(saved), /* leftovers= */ List.of());
-        cluster.audit(saved, workers);
+    ///
+    /// @param comparesPolicies whether the trials are made under the other policy, too
+    public static AuditReport audit(Snapshot saved, boolean comparesPolicies, Audit.Workers workers) {
+        var cluster = new AssessedCluster(ClusterView.ofSaved(saved), /* leftovers= */ List.of());
+        cluster.audit(saved, comparesPolicies, workers);
         return new Assessment(cluster).auditReport();
     }
 

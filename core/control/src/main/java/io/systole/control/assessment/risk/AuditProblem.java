@@ -113,24 +113,4 @@ public record AuditProblem(List<AuditFinding> findings) {
         return findings.getFirst().remedy();
     }
 
-    /// Returns a sentence, after a space, that names what the fix does not help. Empty if it helps all.
-    public String rest() {
-        var left =
-                findings.stream()
-                        .flatMap(it -> it.remedy().stream())
-                        .flatMap(it -> it.left().entrySet().stream())
-                        .toList();
-        return left.isEmpty()
-                ? ""
-                : " The problem remains for %s, in the case of %s."
-                        .formatted(
-                                NameList.and(
-                                        left.stream()
-                                                .flatMap(it -> it.getValue().stream())
-                                                .map(InstanceName::base)
-                                                .distinct()
-                                                .toList()),
-                                NameList.and(
-                                        left.stream().map(Map.Entry::getKey).distinct().toList()));
-    }
 }

@@ -76,7 +76,7 @@ record AvoidableOutage(AuditProblem problem) implements Risk {
         return new Description(
                 problem.what(),
                 "Cause: %s.".formatted(problem.cause())
-                        + fix.map(it -> " Fix: " + it.text() + "." + problem.rest()).orElse(""),
+                        + fix.map(it -> " Fix: " + it.text() + ".").orElse(""),
                 NextStep.of(fix));
     }
 }

@@ -22,7 +22,7 @@ record DelayedRecovery(UrgentWork work, List<RunningMigration> running) implemen
                         .toList();
         if (running.isEmpty()) return Stream.empty();
         // If several kinds of work are delayed, a fencing is reported first.
-        return assessed.advisor().schedule().urgentWork().stream()
+        return assessed.advisor().forecast().first().urgentWork().stream()
                 .filter(it -> isDelayed(it, cluster))
                 .min(Comparator.comparing(it -> !(it instanceof UrgentWork.Fencing)))
                 .stream()

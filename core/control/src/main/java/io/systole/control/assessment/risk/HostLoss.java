@@ -67,8 +67,7 @@ sealed interface HostLoss extends Risk {
     record NoQuorum(NodeName host, QuorumLoss then) implements HostLoss {
         @Override
         public String harm() {
-            return (then == QuorumLoss.RESET ? "" : "the quorum would be gone, and ")
-                    + then.consequence();
+            return then.describe();
         }
 
         @Override

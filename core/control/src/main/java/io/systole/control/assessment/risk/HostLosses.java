@@ -1,5 +1,11 @@
 package io.systole.control.assessment.risk;
 
+import io.systole.control.guest.migration.AbortForecast;
+
+import io.systole.simulator.forecast.Forecast;
+import io.systole.scheduler.result.outage.InterruptionCause;
+import io.systole.scheduler.result.outage.ResourceImpact.Outage;
+
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.HistoryEntry;
@@ -15,8 +21,6 @@ import io.systole.scheduler.Schedule;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.EventImpact.Unpromoted;
 import io.systole.simulator.audit.HostScenario;
-import io.systole.simulator.audit.LossSimulation;
-import io.systole.simulator.audit.LossSimulation.Reach;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Predicts the outcome of losing each host that is online: first by quorum and fencing, then by a [LossSimulation].
+/// Predicts the outcome of losing each host that is online: first by quorum and fencing, which take no plan, then by a [Forecast].
 final class HostLosses {
     /// The budget for simulations, as hosts times resources. In a larger cluster, only the fullest hosts' losses are simulated.
     private static final int MAX_SIMULATED = 2000;
@@ -112,16 +116,8 @@ final class HostLosses {
     }
 
     private boolean losesQuorum(NodeName host) {
-        List<NodeName> voters = snapshot.clusterNodes();
-        Votes assumed =
-                Votes.oneEach(online.stream().filter(voters::contains).toList(), voters.size());
-        Votes left = snapshot.votes().orElse(assumed).without(List.of(host));
-        QuorumLoss then = snapshot.quorumLoss();
-        // With Corosync's two_node, SBD resets the last host although that has the quorum. Assumed
-        // votes don't show two_node: two hosts may have a quorum device instead.
-        if (snapshot.votes().isPresent() && then.resetsDespiteQuorum(left)) return true;
-        // A tie counts as unknown.
-        return !left.isQuorum() && !left.isTie() && then != QuorumLoss.IGNORE;
+        return snapshot.losesQuorumWith(
+                snapshot.clusterNodes().stream().filter(it -> !it.equals(host) && CibValues.isMember(snapshot.document(), it)).toList());
     }
 
     /// Compares the memory of the host's VMs with what is free on all other hosts, unless declared capacities decide.
@@ -144,22 +140,13 @@ final class HostLosses {
     }
 
     private void simulate(NodeName host) {
-        // Each further transition costs another plan, so only a small, idle cluster is simulated
-        // until it is at rest.
-        Reach reach =
-                isSettled && running.size() * online.size() <= MAX_SIMULATED
-                        ? Reach.UNTIL_AT_REST
-                        : Reach.FIRST_TRANSITION;
-        Schedule plan = beforeLoss(host, reach).scheduleWithout(host);
-        List<String> promoted =
-                cluster.observed().configured().promotable().isEmpty()
-                        ? List.of()
-                        : cluster.plan().promoted();
-        var simulation = LossSimulation.of(host, plan, cluster.observed(), promoted, reach);
-        var lost = new HashSet<>(simulation.down());
+        Forecast forecast = AbortForecast.withLost(snapshot, List.of(host));
+        List<Outage> outages = forecast.impact().outages();
+        var lost = new HashSet<String>();
+        for (Outage it : outages) if (it.to().isEmpty()) lost.add(it.resource());
         // As a last resort, the scheduler starts a VM on an unfit host, which lacks its disk or
         // bridge. That start would fail, so the VM counts as lost.
-        for (var outage : simulation.outages())
+        for (var outage : outages)
             if (outage
                     .to()
                     .map(cluster.observed().unfitTargets(outage.resource())::get)
@@ -170,43 +157,17 @@ final class HostLosses {
         lost.remove(host.value()); // The connection to a remote node.
         List<String> down =
                 running.stream().map(PlacedResource::id).filter(lost::contains).toList();
-        // The loss might interrupt a migration. The scheduler then only probes the hosts, and no
-        // plan shows whether the VMs would run afterwards.
-        if (!down.isEmpty() && !isSettled && isAnyMigrating()) {
-            untried.add(host);
-            return;
-        }
-        if (!down.isEmpty())
-            harms.add(new HostLoss.StayDown(host, down, simulation.displaced().containsAll(down)));
-        if (!plan.overfills().isEmpty())
-            harms.add(new HostLoss.LacksMemory(host, plan.overfills()));
-        var unpromoted = simulation.unpromoted().stream().map(Unpromoted::resource).toList();
+        if (!down.isEmpty()) harms.add(new HostLoss.StayDown(host, down, displaced(outages).containsAll(down)));
+        if (!forecast.overfills().isEmpty()) harms.add(new HostLoss.LacksMemory(host, forecast.overfills()));
+        List<String> promoted = cluster.observed().configured().promotable().isEmpty() ? List.of() : cluster.plan().promoted();
+        var unpromoted = Unpromoted.among(promoted, forecast).stream().map(Unpromoted::resource).toList();
         if (!unpromoted.isEmpty()) harms.add(new HostLoss.NoPrimary(host, unpromoted));
-        if (!isHarmful(host)) survived.add(host);
+        if (!isHarmful(host)) (forecast.rest() instanceof Forecast.Rest.Reached ? survived : untried).add(host);
     }
 
-    /// Returns the state from which the recovery is planned. A new DC rewrites all histories, so that some VMs can't move until
-    /// they are probed. Where capacity counts, that changes who gets the room.
-    private Snapshot beforeLoss(NodeName host, Reach reach) {
-        Element document = snapshot.document();
-        boolean matters =
-                reach == Reach.UNTIL_AT_REST
-                        && CibValues.dc(document).equals(Optional.of(host))
-                        && snapshot.observe().countsCapacity();
-        return matters
-                ? snapshot.with(
-                        TreeEdit.each(
-                                document,
-                                it -> it.is("lrm_rsc_op"),
-                                it -> it.with("crm-debug-origin", HistoryEntry.REWRITTEN)))
-                : snapshot;
-    }
-
-    /// Whether any VM is migrating. Between two steps of its migration a VM is shown as running, but its migration state
-    /// still has a source and a target.
-    private boolean isAnyMigrating() {
-        return running.stream().anyMatch(it -> it.state() == PlacedResource.State.MIGRATING)
-                || snapshot.observe().primitives().stream()
-                        .anyMatch(it -> it.migration().route().isPresent());
+    /// Returns the resources that are stopped to make way for more important ones, and the resources that stop with them.
+    private static List<String> displaced(List<Outage> outages) {
+        var roots = outages.stream().filter(it -> it.kind() == InterruptionCause.DISPLACED).map(Outage::resource).toList();
+        return outages.stream().filter(it -> roots.contains(it.root().resource())).map(Outage::resource).toList();
     }
 }

@@ -39,7 +39,7 @@ public final class CommandAdvice {
     }
 
     private Advisor advisor() {
-        if (advisor == null) advisor = Advisor.of(cluster().schedule());
+        if (advisor == null) advisor = cluster().advisor();
         return advisor;
     }
 

@@ -187,7 +187,7 @@ public record HostFencing(
                         "the fence device %s is disabled".formatted(device),
                         "Enable it",
                         NextStep.checked(() ->
-                                Advisor.of(snapshot.schedule())
+                                snapshot.advisor()
                                         .confirm(it -> it.meta(device, "target-role", "Started"))));
         // A device may be configured for the host, but under its name without the domain.
         var shortName = new NodeName(host.value().replaceFirst("\\..*", ""));
@@ -215,7 +215,7 @@ public record HostFencing(
                                         .formatted(it.task(), device, it.node(), it.words()),
                                 "Check the address and password of " + device,
                                 NextStep.checked(() ->
-                                        Advisor.of(snapshot.schedule())
+                                        snapshot.advisor()
                                                 .confirm(all -> all.cleanUp(device)))));
     }
 

@@ -16,7 +16,7 @@ public final class PlacementExplainer {
     /// Explains why a resource is on its host, how the hosts compare, and what would change the decision.
     public static Answers why(Snapshot cluster, String resource) {
         Schedule plan = plan(cluster);
-        var advisor = Advisor.of(plan);
+        var advisor = Advisor.of(cluster.forecast(plan));
         var words = OperatorReasonText.of(cluster);
         var whys =
                 advisor.why(resource).stream()
@@ -27,7 +27,7 @@ public final class PlacementExplainer {
 
     public static Answers whyNot(Snapshot cluster, String resource, NodeName host) {
         return Answers.whyNot(
-                Advisor.of(cluster.afterMigrations().schedule()).whyNot(resource, host),
+                cluster.afterMigrations().advisor().whyNot(resource, host),
                 OperatorReasonText.of(cluster));
     }
 

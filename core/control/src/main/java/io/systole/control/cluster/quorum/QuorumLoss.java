@@ -28,6 +28,15 @@ public enum QuorumLoss {
         };
     }
 
+    public boolean takesHostsDown() {
+        return this == FENCE || this == RESET;
+    }
+
+    /// Describes the loss and its effect, as a clause.
+    public String describe() {
+        return (this == RESET ? "" : "the quorum would be gone, and ") + consequence();
+    }
+
     /// Describes the effect of losing the quorum.
     public String consequence() {
         return switch (this) {

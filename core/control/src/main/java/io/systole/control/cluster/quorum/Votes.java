@@ -59,6 +59,16 @@ public record Votes(
                 tieBreaker);
     }
 
+    /// Returns the votes of these members. One that has none so far gets one.
+    public Votes of(List<NodeName> members) {
+        boolean hasDevice = hosts.stream().allMatch(Voter::hasDevice);
+        List<Voter> voters =
+                members.stream()
+                        .map(host -> hosts.stream().filter(it -> it.host().equals(host)).findFirst().orElse(new Voter(host, /* votes= */ 1, hasDevice)))
+                        .toList();
+        return new Votes(voters, device, expected, needed, waitForAll, tieBreaker);
+    }
+
     /// Returns the number of present votes. The quorum device counts only if it votes for every host, because each host computes
     /// the quorum for itself.
     public int total() {

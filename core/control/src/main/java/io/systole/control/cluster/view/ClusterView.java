@@ -1,5 +1,7 @@
 package io.systole.control.cluster.view;
 
+import io.systole.simulator.forecast.Forecast;
+
 import io.systole.cib.document.Element;
 import io.systole.cib.status.CutOffNote;
 import io.systole.cib.status.ForeignGuest;
@@ -63,7 +65,13 @@ public record ClusterView(
     }
 
     public static ClusterView of(Snapshot snapshot) {
-        return of(snapshot, Advisor::stays);
+        return of(snapshot, plan -> advisedStays(snapshot, plan));
+    }
+
+    private static List<AdvisedAnswer<HeldResource>> advisedStays(Snapshot snapshot, Schedule plan) {
+        return plan.heldResources().isEmpty() && plan.unmanagedOnDrainedNodes().isEmpty()
+                ? List.of()
+                : Advisor.of(snapshot.forecast(plan)).stays();
     }
 
     /// Returns a view without remedies for the held resources, which is quicker.
@@ -133,16 +141,32 @@ public record ClusterView(
                 outlook);
     }
 
-    /// Returns the view of a simulated state. In a real cluster, the scheduler deletes the histories of finished migrations
-    /// when it is idle, and [#of(Snapshot)] counts that as work. A simulation keeps those histories, so this view does not.
-    public static ClusterView atRest(Snapshot snapshot) {
+    /// Returns the view of a saved CIB, with remedies.
+    public static ClusterView ofSaved(Snapshot snapshot) {
         Schedule schedule = snapshot.schedule();
+        return simulated(snapshot, schedule, advisedStays(snapshot, schedule));
+    }
+
+    /// Returns the view of the state in which a forecast of the cluster ends, without remedies.
+    public static ClusterView atRest(Snapshot cluster, Forecast forecast) {
+        return simulated(cluster.at(forecast.last()), forecast.last(), staysWithoutAdvice(forecast.last()));
+    }
+
+    /// Like [#atRest(Snapshot, Forecast)] for the advisor's forecast, with its remedies.
+    public static ClusterView atRest(Snapshot cluster, Advisor advisor) {
+        Schedule last = advisor.forecast().last();
+        return simulated(cluster.at(last), last, advisor.stays());
+    }
+
+    /// In a real cluster, the scheduler deletes the histories of finished migrations when it is idle, and [#of(Snapshot)] counts that as
+    /// work. A simulation keeps those histories, so this view does not.
+    private static ClusterView simulated(Snapshot snapshot, Schedule schedule, List<AdvisedAnswer<HeldResource>> stays) {
         return new ClusterView(
                 snapshot,
                 !schedule.graph().hasWork(),
                 schedule.nextRetry(),
                 /* outdated= */ Optional.empty(),
-                Advisor.stays(schedule),
+                stays,
                 schedule.skippedMoves(),
                 ClusterForecast.UNKNOWN);
     }

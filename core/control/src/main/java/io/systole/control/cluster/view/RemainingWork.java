@@ -1,5 +1,7 @@
 package io.systole.control.cluster.view;
 
+import java.util.Iterator;
+
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
@@ -11,7 +13,6 @@ import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.placement.observe.PrimitiveState;
-import io.systole.simulator.TransitionForecast;
 import io.systole.transition.Step;
 import java.util.HashSet;
 import java.util.List;
@@ -50,12 +51,14 @@ final class RemainingWork {
     private RemainingWork(Snapshot cluster) {
         histories = new OperationHistories(cluster.cib().status());
         addPending(cluster);
-        var forecast = new TransitionForecast(cluster.schedule());
-        for (Schedule plan : forecast) {
-            if (plan.graph().hasWork()) plan.graph().steps().forEach(this::addStep);
-            if (concernsAll) break;
-        }
-        last = concernsAll ? forecast.first() : forecast.last();
+        Iterator<Schedule> plans = cluster.forecast().plans().iterator();
+        Schedule latest;
+        // What follows the first idle plan waits for `systoled`, which asks this class when to act.
+        do {
+            latest = plans.next();
+            if (latest.graph().hasWork()) latest.graph().steps().forEach(this::addStep);
+        } while (!concernsAll && latest.graph().hasWork() && plans.hasNext());
+        last = latest;
         // Nothing counts as settled if the simulation does not come to rest, or ends with pending
         // operations. Nor if it finds no busy resource: work is known to be under way, so it must
         // be work that the simulation omits, such as the deletion of histories.

@@ -1,5 +1,9 @@
 package io.systole.control.cluster.view;
 
+import io.systole.simulator.forecast.Forecast;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+
 import io.systole.cib.Cib;
 import io.systole.cib.config.Sbd;
 import io.systole.cib.document.Element;
@@ -32,7 +36,6 @@ import io.systole.scheduler.placement.observe.Observation;
 import io.systole.simulator.Modification;
 import io.systole.simulator.NodeStateEditor;
 import io.systole.simulator.Simulation;
-import io.systole.simulator.TransitionForecast;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Fix;
 import java.time.Instant;
@@ -55,6 +58,7 @@ public final class Snapshot {
     private final DaemonReports reports;
     private final Map<List<String>, Optional<Fix>> cleanUps = new HashMap<>();
     private boolean isSaved;
+    private Runnable beforePlan = () -> {};
     private @Nullable Cib cib;
     private @Nullable Policy policy;
     private @Nullable Observation observation;
@@ -128,12 +132,18 @@ public final class Snapshot {
 
     /// Returns a copy with another CIB.
     public Snapshot with(Element changed) {
-        return new Snapshot(changed, now, choice, reports);
+        return new Snapshot(changed, now, choice, reports).watchedBy(beforePlan);
     }
 
     /// Returns a copy with newer reports.
     public Snapshot with(DaemonReports newer) {
-        return new Snapshot(document, now, choice, newer);
+        return new Snapshot(document, now, choice, newer).watchedBy(beforePlan);
+    }
+
+    /// Sets what the forecasts of this snapshot and its copies call before each plan. It may end them by an exception.
+    public Snapshot watchedBy(Runnable watcher) {
+        beforePlan = watcher;
+        return this;
     }
 
     /// Returns the quorum votes, without those of hosts that are no members according to the CIB.
@@ -163,9 +173,42 @@ public final class Snapshot {
                 .filter(it -> it.worked() == isDown);
     }
 
-    /// Returns the simulated state after all transitions that are due, including those that follow from earlier ones.
+    /// Whether these members would lose the quorum, and heed that. Without a report of the votes each host has one, and two hosts have `two_node`.
+    public boolean losesQuorumWith(List<NodeName> members) {
+        List<NodeName> present = clusterNodes().stream().filter(it -> CibValues.isMember(document, it)).toList();
+        if (members.containsAll(present)) return false;
+        Votes known = votes().orElseGet(() -> Votes.oneEach(present, clusterNodes().size()));
+        // Corosync may count members that the CIB does not know.
+        Votes left = known.of(Stream.concat(members.stream(), known.hosts().stream().map(Votes.Voter::host).filter(it -> !present.contains(it))).distinct().toList());
+        // Assumed votes don't show two_node: two hosts may have a quorum device instead.
+        if (votes().isPresent() && quorumLoss().resetsDespiteQuorum(left)) return true;
+        // A tie counts as unknown.
+        return !left.isQuorum() && !left.isTie() && quorumLoss() != QuorumLoss.IGNORE;
+    }
+
+    /// Returns what the cluster does from now on. Nothing is planned before the forecast is read.
+    public Forecast forecast() {
+        // Only a saved CIB may have masked secrets.
+        return Forecast.of(new Schedule.Input(cib(), now, policy(), !isSaved), this::observe, new ClusterSurroundings(this, beforePlan));
+    }
+
+    /// Returns the forecast that begins with a plan for this cluster, or for a later state of it.
+    public Forecast forecast(Schedule first) {
+        return forecast(first, first.explanation()::observation);
+    }
+
+    /// @param before the state before the events that the plan answers
+    public Forecast forecast(Schedule first, Supplier<Observation> before) {
+        return Forecast.of(first, before, new ClusterSurroundings(this, beforePlan));
+    }
+
+    public Advisor advisor() {
+        return Advisor.of(forecast());
+    }
+
+    /// Returns the state in which the forecast ends.
     public Snapshot atRest() {
-        return at(new TransitionForecast(schedule()).last());
+        return at(forecast().last());
     }
 
     /// Returns the state in which the running backups, block jobs and migrations have succeeded. Requests are planned from
@@ -182,9 +225,14 @@ public final class Snapshot {
         return changed == document ? this : with(changed);
     }
 
-    /// Returns the state from which `plan`, one of the simulated transitions, was computed.
-    Snapshot at(Schedule plan) {
-        return plan.input().cib() == cib() ? this : with(plan.input().cib().root());
+    /// Returns the state from which a plan of a forecast was computed.
+    public Snapshot at(Schedule plan) {
+        Schedule.Input input = plan.input();
+        if (input.cib() == cib() && input.now().equals(now)) return this;
+        var later = new Snapshot(input.cib().root(), input.now(), choice, reports).watchedBy(beforePlan);
+        later.cib = input.cib();
+        later.isSaved = isSaved;
+        return later;
     }
 
     /// Returns what happens when the quorum is lost. SBD without a disk resets the hosts, whatever `no-quorum-policy` says.
@@ -231,32 +279,14 @@ public final class Snapshot {
     }
 
     public Schedule schedule() {
-        // Only a saved CIB may have masked secrets.
-        return isSaved
-                ? Scheduler.schedule(cib(), now, policy())
-                : Scheduler.scheduleLive(cib(), now, policy());
+        return new Schedule.Input(cib(), now, policy(), !isSaved).schedule();
     }
 
     /// Returns the clean-up of these resources, if it may be advised.
     public synchronized Optional<Fix> cleanUp(List<String> resources) {
         return cleanUps.computeIfAbsent(
                 resources,
-                _ -> Advisor.of(schedule()).confirm(it -> resources.stream().flatMap(it::cleanUp)));
-    }
-
-    /// Returns the scheduler's decision for a simulated loss of the host.
-    public Schedule scheduleWithout(NodeName host) {
-        return Simulation.schedule(
-                cib(), List.of(new Modification.NodeFail(host.value())), policy(), now);
-    }
-
-    /// Returns a copy in which these hosts are lost.
-    public Snapshot withLost(List<NodeName> hosts) {
-        var losses =
-                hosts.stream()
-                        .<Modification>map(host -> new Modification.NodeFail(host.value()))
-                        .toList();
-        return with(Simulation.modified(cib(), losses, now).root());
+                _ -> advisor().confirm(it -> resources.stream().flatMap(it::cleanUp)));
     }
 
     /// Returns a copy in which the host has this transient attribute.
@@ -328,10 +358,5 @@ public final class Snapshot {
     public Snapshot withJoined(NodeName host) {
         List<Modification> join = List.of(new Modification.NodeUp(host.value()));
         return with(Simulation.modified(cib(), join, now).root());
-    }
-
-    /// Returns the simulated state after the next transition.
-    public Snapshot afterTransition() {
-        return with(Simulation.after(schedule()).root());
     }
 }

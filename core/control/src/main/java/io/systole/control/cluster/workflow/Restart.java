@@ -1,5 +1,7 @@
 package io.systole.control.cluster.workflow;
 
+import io.systole.cib.config.RequestedLocation;
+
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.CibValues;
 import io.systole.control.cluster.edit.LocationRule;
@@ -17,7 +19,7 @@ import java.util.Optional;
 /// The resource gets `target-role=Stopped` under a rule that expires. [PendingChanges] removes this setting when the resource is
 /// down. If no process does that, Pacemaker starts the resource when the rule expires.
 public final class Restart {
-    static final String PREFIX = "systole-restart-";
+    static final String PREFIX = RequestedLocation.RESTART;
 
     /// The lifetime of the rule. A stop that has begun by then is finished, and followed by the start.
     static final Duration LIFETIME = Duration.ofMinutes(10);

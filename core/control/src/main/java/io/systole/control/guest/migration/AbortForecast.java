@@ -1,5 +1,11 @@
 package io.systole.control.guest.migration;
 
+import io.systole.simulator.forecast.Forecast;
+import io.systole.model.NodeName;
+import io.systole.scheduler.placement.observe.RunningMigration;
+import io.systole.control.cluster.view.Snapshot;
+import java.util.stream.Stream;
+
 import io.systole.cib.document.Element;
 import io.systole.cib.document.TreeEdit;
 import io.systole.cib.status.HistoryEntry;
@@ -23,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each migrating VM is at rest on its source there. A history that a clean-up, a join or the restart of a controller has erased
 /// is replaced by its last known state if the resource was active, because the probes will most likely confirm that.
-final class AbortForecast {
+public final class AbortForecast {
     /// The interval of an invented monitor, in milliseconds.
     private static final String INTERVAL = "1";
 
@@ -106,6 +112,25 @@ final class AbortForecast {
                 .adding(
                         Element.of("lrm", "id", state.id())
                                 .adding(Element.of("lrm_resources").withChildren(atRest)));
+    }
+
+    /// Returns the running migrations that `systoled` can abort. It does so if they are cancelled, or would keep a fencing waiting.
+    public static Stream<RunningMigration> abortable(Snapshot cluster) {
+        return AbortPolicy.candidates(cluster).stream()
+                .filter(it -> AbortPolicy.obstacle(it, cluster).isEmpty() && cluster.reports().prechecks().boot(it.source()).isPresent());
+    }
+
+    /// Returns the CIB in which the running migrations of these VMs have been aborted.
+    public static Element aborted(Element document, List<String> vms) {
+        return vms.isEmpty()
+                ? document
+                : document.changingChild("status", status -> TreeEdit.each(status, it -> it.is("lrm_resource") && vms.contains(it.id()), AbortForecast::atRest));
+    }
+
+    /// Returns the forecast for the loss of these hosts.
+    public static Forecast withLost(Snapshot cluster, List<NodeName> lost) {
+        List<String> vms = abortable(cluster).map(RunningMigration::resource).toList();
+        return (vms.isEmpty() ? cluster : cluster.with(aborted(cluster.document(), vms))).forecast().withLost(lost);
     }
 
     /// Replaces a running `migrate_to` by a recurring monitor that has found the VM. A probe would not do: the entry has the

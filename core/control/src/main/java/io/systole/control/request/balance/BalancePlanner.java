@@ -184,15 +184,14 @@ final class BalancePlanner {
         }
         if (moves.isEmpty() || targets.keySet().stream().anyMatch(this::mayMoveOthers))
             return Optional.empty();
-        MoveSimulation simulation = simulate(targets);
-        if (!simulation.impact().outages().isEmpty()
+        MoveTrial simulation = simulate(targets);
+        if (simulation.interrupts()
                 || simulation.failsPrecheck()
-                || simulation.impact().live().size() != moves.size()
+                || simulation.live().size() != moves.size()
                 || !moves.stream()
                         .allMatch(it -> simulation.migrates(it.resource(), it.to().host())))
             return Optional.empty();
-        ClusterView next = simulation.afterwards();
-        return staysAsItIs(next) && isAsProtected(next, simulation.impact().live())
+        return simulation.lasts() && isAsProtected(simulation.afterwards(), simulation.live())
                 ? Optional.of(moves)
                 : Optional.empty();
     }
@@ -248,10 +247,10 @@ final class BalancePlanner {
     }
 
     /// Simulates the moves. Before the first simulation the CIB is pruned, which makes all of them faster.
-    private MoveSimulation simulate(Map<String, NodeName> targets) {
+    private MoveTrial simulate(Map<String, NodeName> targets) {
         boolean isUnpruned = cluster == view.snapshot();
         if (isUnpruned) cluster = cluster.with(CibPruner.of(cluster.cib()).root());
-        return MoveSimulation.of(cluster, targets);
+        return MoveTrial.of(cluster, targets);
     }
 
     /// Returns an obstacle that is known without a simulation.
@@ -294,13 +293,13 @@ final class BalancePlanner {
     private Optional<BalanceMove> attempt(ClusterLoad.Move move) {
         String vm = move.vm().resource();
         String movable = movable(vm);
-        MoveSimulation simulation = simulate(Map.of(movable, move.target()));
-        if (!simulation.impact().outages().isEmpty())
+        MoveTrial simulation = simulate(Map.of(movable, move.target()));
+        if (simulation.interrupts())
             return reject(move, BalanceObstacle.INTERRUPTS);
         if (!simulation.migrates(vm, move.target()))
             return reject(move, BalanceObstacle.NOT_ALLOWED);
         if (simulation.failsPrecheck()) return reject(move, BalanceObstacle.FAILS_CHECK);
-        List<ResourceImpact.Live> live = simulation.impact().live();
+        List<ResourceImpact.Live> live = simulation.live();
         // Other VMs may migrate along, as members of a group or by a colocation. Each must be free
         // to move, and together they must still improve the balance.
         List<ClusterLoad.Move> loadChanges =
@@ -314,12 +313,11 @@ final class BalancePlanner {
                 || loadChanges.stream().anyMatch(it -> evidentObstacle(it).isPresent())
                 || !loads.gainsBy(loadChanges, limits))
             return reject(move, BalanceObstacle.COMPANIONS);
-        ClusterView next = simulation.afterwards();
-        // If the scheduler has work again once the location rule is gone, the move would not last.
-        if (!staysAsItIs(next))
+        if (!simulation.lasts())
             return reject(
                     move,
                     prefersAHost(vm) ? BalanceObstacle.PREFERS_HOST : BalanceObstacle.RETURNS);
+        ClusterView next = simulation.afterwards();
         if (!isAsProtected(next, live)) return reject(move, BalanceObstacle.WEAKENS_PROTECTION);
         cluster = next.snapshot();
         return Optional.of(
@@ -327,11 +325,6 @@ final class BalancePlanner {
                         move,
                         loadChanges,
                         live.stream().map(ResourceImpact.Live::resource).toList()));
-    }
-
-    /// A clean-up of the histories may follow a migration, and moves nothing.
-    private static boolean staysAsItIs(ClusterView next) {
-        return next.isSettled() || !next.snapshot().schedule().graph().hasWork();
     }
 
     private boolean mayMigrate(ResourceImpact.Live live) {

@@ -35,7 +35,7 @@ public record AwaitedDiskJobs(ChangePlan plan) {
     Optional<String> refusal(Request request) {
         if (!(request instanceof MigrateResource) || delayingJobs().isEmpty())
             return Optional.empty();
-        ImpactReport anyway = plan.before().afterRunningWork().schedule().impact();
+        ImpactReport anyway = plan.due().impact();
         return refusal(
                 delayingJobs().stream().filter(it -> !leaves(it, anyway)),
                 "Repeat the command then.");

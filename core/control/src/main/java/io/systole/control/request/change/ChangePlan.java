@@ -1,5 +1,13 @@
 package io.systole.control.request.change;
 
+import io.systole.cib.Cib;
+import io.systole.cib.xml.CibReader;
+
+import io.systole.control.guest.migration.AbortForecast;
+import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.forecast.Forecast;
+import java.util.function.UnaryOperator;
+
 import io.systole.cib.document.Element;
 import io.systole.cib.status.ClusterShutdown;
 import io.systole.control.assessment.risk.Assessment;
@@ -43,9 +51,10 @@ import java.util.stream.Stream;
 ///
 /// @param before  the cluster without the change
 /// @param changed the CIB with the change
-/// @param impact  what moves and what is interrupted
-/// @param schedule the scheduler's decision for the changed CIB
-public record ChangePlan(Snapshot before, Element changed, Schedule schedule, ImpactReport impact) {
+/// @param advisor has the forecast with the change, and finds its fixes
+/// @param due     the forecast without the change
+/// @param impact  what moves and what is interrupted until the cluster is at rest
+public record ChangePlan(Snapshot before, Element changed, Advisor advisor, Forecast due, ImpactReport impact) {
     /// The overall effect of the change, in order of severity.
     public enum Verdict {
         NOTHING,
@@ -86,36 +95,52 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         ForcedMigrations.overriding(before.with(plan.changed()), defects));
     }
 
-    /// Schedules the changed CIB, as it will be when the running backups, block jobs and migrations have ended. The impact
-    /// is then corrected for what the scheduler does not know: that a stop was requested, and that `systoled` aborts
-    /// cancelled migrations.
     private static ChangePlan of(Snapshot before, Request request, Element changed) {
-        Snapshot after = before.with(changed).afterRunningWork();
-        Schedule schedule = after.schedule();
-        ImpactReport impact =
-                request.stopped()
-                        .map(resource -> RequestedStop.of(after, resource, schedule.impact()))
-                        .orElseGet(schedule::impact);
-        // The scheduler would finish a cancelled migration, so it is taken out of the impact.
+        return of(before, List.of(request), changed, /* lost= */ List.of(), /* failingMigrations= */ List.of());
+    }
+
+    /// Makes the forecast for a changed CIB. It begins when `systoled` has aborted the migrations that are cancelled, and when the running
+    /// backups and block jobs have ended.
+    ///
+    /// @param requests those that have changed it
+    /// @param lost     hosts that are supposed to be lost at the same time
+    public static ChangePlan of(Snapshot before, List<Request> requests, Element changed, List<NodeName> lost, List<String> failingMigrations) {
+        Snapshot requested = before.with(changed);
         List<String> aborted =
-                cancelled(before, changed)
-                        .filter(it -> isSupervised(it, before))
-                        .map(RunningMigration::resource)
-                        .toList();
-        var withoutAborted =
-                impact.impacts().stream()
-                        .filter(it ->
-                                !(it instanceof Live live && aborted.contains(live.resource())))
-                        .toList();
-        var stays =
-                Stream.concat(impact.stays().stream(), awaitingRetry(before, request, impact))
-                        .filter(it -> !aborted.contains(it.resource()))
-                        .toList();
-        return new ChangePlan(
-                before,
-                changed,
-                schedule,
-                new ImpactReport(withoutAborted, stays, impact.doubts()));
+                AbortForecast.abortable(before).filter(it -> !lost.isEmpty() || AbortPolicy.isCancelled(it, requested)).map(RunningMigration::resource).toList();
+        Snapshot start = before.with(AbortForecast.aborted(changed, aborted));
+        // A loss does not wait for running work.
+        Forecast forecast = (lost.isEmpty() ? start.afterRunningWork() : start).forecast().withLost(lost).withFailingMigrations(failingMigrations);
+        ImpactReport impact = forecast.impact();
+        var stays = new ArrayList<>(impact.stays());
+        for (Request request : requests) {
+            if (request.stopped().isPresent()) impact = RequestedStop.of(changed, request.stopped().get(), impact);
+            stays.addAll(awaitingRetry(before, request, impact).toList());
+        }
+        // A VM that is to stay is no obstacle.
+        stays.removeIf(it -> lost.isEmpty() && aborted.contains(it.resource()));
+        Forecast due = before.afterRunningWork().forecast();
+        UnaryOperator<Forecast> again =
+                fixed -> {
+                    Snapshot later = before.at(fixed.first());
+                    Cib cib = CibReader.fromTree(Request.allIn(later, requests), later.cib());
+                    return fixed.from(fixed.start().with(cib)).withLost(lost);
+                };
+        return new ChangePlan(before, changed, Advisor.of(due).forWhatIf(forecast, again), due, new ImpactReport(impact.impacts(), stays, impact.doubts()));
+    }
+
+    public Forecast forecast() {
+        return advisor.forecast();
+    }
+
+    /// Returns the scheduler's first decision for the changed CIB.
+    public Schedule schedule() {
+        return forecast().first();
+    }
+
+    /// Returns the state in which the forecast ends.
+    public Snapshot atRest() {
+        return before.at(forecast().last());
     }
 
     /// Returns the VMs on the drained hosts that wait for a retry after a failed migration. They stay for now, although the
@@ -166,7 +191,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         // Nothing is returned unless the changed CIB requests this move, and the target has defects
         // now. Defects that end with the running work, such as a backup, are left out.
         if (!MigrationRule.target(changed, resource).equals(Optional.of(target))) return List.of();
-        var defects = new ArrayList<>(ForcedMigrations.lackOfMemory(schedule, parts, target));
+        var defects = new ArrayList<>(ForcedMigrations.lackOfMemory(schedule(), parts, target));
         if (!ForcedMigrations.obstacles(before, parts, List.of(target)).isEmpty())
             defects.addAll(0, ForcedMigrations.obstacles(after(), parts, List.of(target)));
         return List.copyOf(defects);
@@ -210,8 +235,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         var interrupted = new ArrayList<>(outages());
         interrupted.removeIf(it -> requested.contains(InstanceName.base(it.resource())));
         if (!interrupted.isEmpty()) {
-            List<Outage> due = before.afterRunningWork().schedule().impact().planned();
-            interrupted.removeIf(it -> due.stream().anyMatch(other -> isSame(it, other)));
+            List<Outage> anyway = due.impact().planned();
+            interrupted.removeIf(it -> anyway.stream().anyMatch(other -> isSame(it, other)));
         }
         return interrupted.stream().map(Outage::resource).toList();
     }
@@ -259,9 +284,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 || request instanceof CancelShutdown
                 || request.isUrgent()
                 || request.stopped().isPresent()) return List.of();
-        Function<Snapshot, Assessment> atRest =
-                it -> Assessment.of(ClusterView.atRest(it.atRest()));
-        return atRest.apply(after()).dangersAddedTo(() -> atRest.apply(before.afterRunningWork()));
+        Function<Forecast, Assessment> atRest = it -> Assessment.of(ClusterView.atRest(before, it));
+        return atRest.apply(forecast()).dangersAddedTo(() -> atRest.apply(due));
     }
 
     /// Returns the problems that the prechecks have found for the live migrations of this plan.
@@ -338,23 +362,22 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// Returns the stopped resources that start, each with its host.
     public Map<String, NodeName> starts() {
-        return starts(schedule);
+        return starts(forecast());
     }
 
-    private static Map<String, NodeName> starts(Schedule plan) {
-        Set<String> uncloned = plan.input().cib().resources().unclonedPrimitives();
+    private static Map<String, NodeName> starts(Forecast forecast) {
+        Set<String> uncloned = forecast.start().cib().resources().unclonedPrimitives();
         var starts = new LinkedHashMap<String, NodeName>();
-        for (ResourceChange it : plan.explanation().summary().changes())
-            if (it.verb() == ResourceChange.Verb.START
-                    && !it.blocked()
-                    && uncloned.contains(it.resource()))
-                it.to().ifPresent(host -> starts.put(it.resource(), host));
+        for (Forecast.Transition transition : forecast.transitions())
+            for (ResourceChange it : transition.plan().explanation().summary().changes())
+                if (it.verb() == ResourceChange.Verb.START && !it.blocked() && uncloned.contains(it.resource()))
+                    it.to().filter(host -> transition.execution().hasChanged(it.resource(), List.of(host))).ifPresent(host -> starts.put(it.resource(), host));
+        forecast.impact().outages().forEach(it -> starts.remove(it.resource()));
         return starts;
     }
 
     /// Returns the resources that are interrupted or started even without the change.
     Set<String> interruptedOrStartedAnyway() {
-        Schedule due = before.afterRunningWork().schedule();
         var resources = new HashSet<>(starts(due).keySet());
         due.impact().planned().forEach(it -> resources.add(it.resource()));
         return resources;

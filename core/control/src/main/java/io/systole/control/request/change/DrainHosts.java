@@ -1,5 +1,7 @@
 package io.systole.control.request.change;
 
+import java.util.Map;
+
 import io.systole.cib.document.Element;
 import io.systole.control.cluster.edit.Drain;
 import io.systole.control.cluster.report.MigrationProblem;
@@ -51,24 +53,16 @@ public record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean 
         // Under the policy `pacemaker` nothing else would hold the copy.
         List<Replication> copies = plan.before().lastCopiesOn(hosts);
         if (!copies.isEmpty()) return Optional.of(new RequestRefusal.LastCopy(copies.getFirst()));
-        Snapshot after = plan.after();
-        // All transitions are simulated only if something may stay on its host: a held resource,
-        // a VM in doubt that needs an operator, a foreign guest, or an unmanaged resource.
-        boolean mayStay =
-                !plan.impact().stays().isEmpty()
-                        || !plan.blockingDoubts().isEmpty()
-                        || hasForeignGuests(plan)
-                        || after.observe().primitives().stream().anyMatch(it -> !it.managed());
-        if (!mayStay) return Optional.empty();
-        var finalView = ClusterView.atRest(after.atRest());
-        var obstacles = new LinkedHashMap<NodeName, HostState.Blocked>();
-        for (NodeName host : hosts)
-            if (finalView.host(host) instanceof HostState.Blocked blocked
-                    && !blocked.awaitsRetry()
-                    && !blocked.awaitsMigration()) obstacles.put(host, blocked);
-        return obstacles.isEmpty()
+        return blocked(ClusterView.atRest(plan.before(), plan.forecast())).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new RequestRefusal.HostsBlocked(obstacles));
+                : Optional.of(new RequestRefusal.HostsBlocked(() -> blocked(ClusterView.atRest(plan.before(), plan.advisor()))));
+    }
+
+    private Map<NodeName, HostState.Blocked> blocked(ClusterView atRest) {
+        var blocked = new LinkedHashMap<NodeName, HostState.Blocked>();
+        for (NodeName host : hosts)
+            if (atRest.host(host) instanceof HostState.Blocked it && !it.awaitsRetry() && !it.awaitsMigration()) blocked.put(host, it);
+        return blocked;
     }
 
     private boolean hasForeignGuests(ChangePlan plan) {

@@ -79,7 +79,7 @@ public record GuestLosses(ChangePlan plan) {
                 || plan.before().hosts().stream()
                         .allMatch(it -> before.foreignGuests(it).isEmpty()))
             return Optional.empty();
-        Observation after = plan.after().atRest().observe();
+        Observation after = plan.atRest().observe();
         var reasons = new ArrayList<String>();
         for (NodeName host : plan.before().hosts())
             for (ForeignGuest guest : before.foreignGuests(host)) {

@@ -111,7 +111,7 @@ public record MigrateResource(String resource, NodeName target) implements Resou
                         .anyMatch(live ->
                                 parts.contains(live.resource()) && live.to().equals(target));
         if (arrivesLive)
-            return RefusalReasons.whyNotStaying(plan.after().afterTransition(), resource, target);
+            return RefusalReasons.whyNotStaying(plan, resource, target);
         // The resource does not move. A pinned resource gets no rule, so the request is not even
         // under way in the changed CIB. The present cluster then explains why.
         if (!MigrationRule.isUnderWay(plan.changed(), resource))
@@ -119,7 +119,7 @@ public record MigrateResource(String resource, NodeName target) implements Resou
                     new Explained(PlacementExplainer.whyNot(plan.before(), resource, target)));
         // The causes come from the plan with the request. The fix is searched in the present
         // cluster, without the request.
-        var fix = Advisor.of(plan.before().afterRunningWork().schedule()).fixFor(resource, target);
+        var fix = Advisor.of(plan.due()).fixFor(resource, target);
         var whyNot =
                 plan.schedule()
                         .explanation()

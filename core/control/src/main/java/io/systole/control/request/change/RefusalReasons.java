@@ -1,5 +1,10 @@
 package io.systole.control.request.change;
 
+import io.systole.cib.document.Element;
+import java.util.function.Predicate;
+import io.systole.control.cluster.workflow.Restart;
+import io.systole.scheduler.Schedule;
+
 import io.systole.control.assessment.why.Answers;
 import io.systole.control.cluster.edit.ActiveOnHost;
 import io.systole.control.cluster.edit.MigrationRule;
@@ -46,7 +51,7 @@ final class RefusalReasons {
                         .anyMatch(outage -> parts.contains(InstanceName.base(outage.resource())));
         if (isStopped || ActiveOnHost.hosts(plan.before().document(), resource).isEmpty())
             return Optional.empty();
-        var whys = Advisor.of(plan.schedule()).why(resource);
+        var whys = Advisor.of(plan.forecast()).why(resource);
         var answers = Answers.why(whys, List.of(), OperatorReasonText.of(plan.before()));
         return RequestRefusal.of("The cluster would not stop %s.".formatted(resource))
                 .map(it -> new RequestRefusal.Both(it, new RequestRefusal.Explained(answers)));
@@ -55,23 +60,19 @@ final class RefusalReasons {
     /// For a relocation, returns why the resource would not start on this host after its stop, or would not stay there.
     static Optional<RequestRefusal> whyNotStartedOn(
             ChangePlan plan, String resource, NodeName host) {
-        Snapshot afterStop = RequestedStop.down(plan.after(), resource);
-        return whyNotThere(afterStop, resource, host)
-                .or(() -> whyNotStaying(afterStop.afterTransition(), resource, host));
+        return reasonsAgainst(plan, it -> !Restart.isStopping(it, resource), resource, host)
+                .<RequestRefusal>map(it -> new RequestRefusal.Explained(Answers.whyNot(Optional.of(it), OperatorReasonText.of(plan.before()))))
+                .or(() -> whyNotStaying(plan, resource, host));
     }
 
     /// Returns why a moved resource would leave its new host as soon as the move's temporary location rule is removed.
-    static Optional<RequestRefusal> whyNotStaying(
-            Snapshot arrived, String resource, NodeName host) {
-        return reasonsAgainst(
-                        arrived.with(MigrationRule.end(arrived.document(), resource)),
-                        resource,
-                        host)
+    static Optional<RequestRefusal> whyNotStaying(ChangePlan plan, String resource, NodeName host) {
+        return reasonsAgainst(plan, it -> !MigrationRule.isUnderWay(it, resource) && !Restart.isStopping(it, resource), resource, host)
                 .map(answer ->
                         "It would move back immediately: "
                                 + String.join(
                                         "; ",
-                                        OperatorReasonText.of(arrived)
+                                        OperatorReasonText.of(plan.before())
                                                 .sentences(answer.answer().obstacles()))
                                 + "."
                                 + answer.fix()
@@ -80,18 +81,11 @@ final class RefusalReasons {
                 .flatMap(RequestRefusal::of);
     }
 
-    private static Optional<RequestRefusal> whyNotThere(
-            Snapshot cluster, String resource, NodeName host) {
-        return reasonsAgainst(cluster, resource, host)
-                .map(it -> Answers.whyNot(Optional.of(it), OperatorReasonText.of(cluster)))
-                .map(RequestRefusal.Explained::new);
-    }
-
-    /// Returns the reasons if the resource would not run on the host.
-    private static Optional<AdvisedAnswer<WhyNot>> reasonsAgainst(
-            Snapshot cluster, String resource, NodeName host) {
-        return Advisor.of(cluster.schedule())
-                .whyNot(NameLookup.parts(cluster.document(), resource).getFirst(), host)
+    /// Returns the reasons if the resource would not run on the host, by the first plan of the forecast whose CIB passes the test.
+    private static Optional<AdvisedAnswer<WhyNot>> reasonsAgainst(ChangePlan plan, Predicate<Element> when, String resource, NodeName host) {
+        Schedule then = plan.forecast().plans().filter(it -> when.test(it.input().cib().root())).findFirst().orElseGet(plan.forecast()::last);
+        return Advisor.of(plan.before().forecast(then))
+                .whyNot(NameLookup.parts(plan.changed(), resource).getFirst(), host)
                 .filter(answer -> !answer.answer().verdict().isThere());
     }
 }

@@ -113,6 +113,13 @@ public sealed interface Request
     /// Returns the command line that makes this request.
     String command();
 
+    /// Returns the CIB after these requests, made one after the other.
+    static Element allIn(Snapshot cluster, List<Request> requests) {
+        Element document = cluster.document();
+        for (Request request : requests) document = request.in(cluster.with(document));
+        return document;
+    }
+
     static DrainHosts drain(NodeName host) {
         return new DrainHosts(List.of(host), /* reason= */ Optional.empty());
     }

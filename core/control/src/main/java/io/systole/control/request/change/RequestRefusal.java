@@ -1,5 +1,7 @@
 package io.systole.control.request.change;
 
+import java.util.function.Supplier;
+
 import io.systole.control.assessment.why.Answers;
 import io.systole.control.cluster.quorum.ShutdownSafety;
 import io.systole.control.cluster.view.HostState;
@@ -16,7 +18,8 @@ public sealed interface RequestRefusal {
     /// The scheduler would decide otherwise than requested.
     record Explained(Answers answers) implements RequestRefusal {}
 
-    record HostsBlocked(Map<NodeName, HostState.Blocked> hosts) implements RequestRefusal {}
+    /// @param hosts searches the remedies, so call it only to show them
+    record HostsBlocked(Supplier<Map<NodeName, HostState.Blocked>> hosts) implements RequestRefusal {}
 
     /// The drained hosts have the last current copy of some storage.
     record LastCopy(Replication copy) implements RequestRefusal {}

@@ -196,7 +196,7 @@ public record Separate(List<String> resources, Variant variant) implements Depen
     public Optional<RequestRefusal> refusal(ChangePlan plan) {
         Optional<RequestRefusal> obstacle = DependencyRequest.super.refusal(plan);
         if (obstacle.isPresent() || variant != Variant.ALWAYS) return obstacle;
-        return together(plan.after().atRest())
+        return together(plan.atRest())
                 .map(
                         "The rule can't be met without an outage: %s. Leave out --always, or make another host available."
                                 ::formatted)
@@ -216,7 +216,7 @@ public record Separate(List<String> resources, Variant variant) implements Depen
                                         ? "not all of them can run, and a drain needs an outage"
                                         : "they share a host"));
         if (variant == Variant.IF_POSSIBLE)
-            together(plan.after().atRest()).map("For now %s."::formatted).ifPresent(notes::add);
+            together(plan.atRest()).map("For now %s."::formatted).ifPresent(notes::add);
         return List.copyOf(notes);
     }
 

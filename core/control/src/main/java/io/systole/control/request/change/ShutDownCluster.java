@@ -115,7 +115,7 @@ public record ShutDownCluster(boolean powersOff, Optional<Duration> within) impl
                 .anyMatch(it -> it.task().changesState()))
             notes.add(
                     "The operations under way must end first, which takes extra time. Migrations are aborted if they can be.");
-        List<String> left = ShutdownSteps.running(plan.after().atRest());
+        List<String> left = ShutdownSteps.running(plan.atRest());
         if (!left.isEmpty()) notes.add(leftRunning(left));
         // A failing power supply does not wait, so this is no refusal.
         for (NodeName host : plan.before().hosts())

@@ -111,9 +111,7 @@ public final class MaintenanceRequests {
     /// Returns what the action would do, ignoring the later hosts of the run.
     public ChangePlan plan(Action action) {
         Snapshot now = cluster.snapshot();
-        Element changed = action.applyTo(now);
-        Schedule schedule = now.with(changed).schedule();
-        return new ChangePlan(now, changed, schedule, schedule.impact());
+        return ChangePlan.of(now, /* requests= */ List.of(), action.applyTo(now), /* lost= */ List.of(), /* failingMigrations= */ List.of());
     }
 
     /// Resumes the run. This is refused if the run waits for the operator's consent to an interruption.

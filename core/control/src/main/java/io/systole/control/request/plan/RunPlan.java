@@ -47,7 +47,7 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
             ChangePlan drain =
                     ChangePlan.of(
                             state, Request.drain(host), /* reason= */ Optional.empty(), isForced);
-            turns.add(new Turn(host, drain, refill(state.with(drain.changed()), host)));
+            turns.add(new Turn(host, drain, refill(drain.atRest(), host)));
         }
         return new RunPlan(List.copyOf(turns), isForced);
     }
@@ -63,26 +63,19 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         NodeName host = current.get();
         Snapshot back =
                 CibValues.isOnline(cluster.document(), host) ? cluster : cluster.withJoined(host);
-        return of(afterTurn(refill(back, host), host, hosts), hosts, isForced);
+        return of(afterTurn(refill(back.afterRunningWork().atRest(), host), host, hosts), hosts, isForced);
     }
 
     /// Plans the undrain of a host, from the state in which its drain is complete.
-    private static ChangePlan refill(Snapshot draining, NodeName host) {
-        return ChangePlan.of(
-                draining.afterRunningWork().atRest(),
-                new UndrainHosts(List.of(host), /* isAlone= */ false));
+    private static ChangePlan refill(Snapshot drained, NodeName host) {
+        return ChangePlan.of(drained, new UndrainHosts(List.of(host), /* isAlone= */ false));
     }
 
-    /// Returns the simulated state after a host's turn: its resources are back, and the rules that moved them are removed.
+    /// Returns the simulated state after a host's turn.
     private static Snapshot afterTurn(ChangePlan refill, NodeName host, List<NodeName> hosts) {
-        Snapshot refilled = refill.before().with(refill.changed()).atRest();
-        Element document = MaintenanceRun.withDone(refilled.document(), hosts, host);
-        for (String resource : Drain.ran(document, host))
-            document = MigrationRule.end(document, resource);
-        return refilled.with(Drain.endWithoutReturn(document, host))
-                .atRest()
-                .afterResyncs()
-                .atRest();
+        Snapshot refilled = refill.atRest();
+        Element done = MaintenanceRun.withDone(refilled.document(), hosts, host);
+        return refilled.with(Drain.endWithoutReturn(done, host)).afterResyncs().atRest();
     }
 
     public Verdict verdict() {

@@ -32,8 +32,7 @@ sealed interface CheckRestart {
                     "`systole restart %s --plan` has a refusal or a warning".formatted(vm));
         if (!new UnfinishedMigrations(cluster).endangers(plan.changed()).isEmpty())
             return new Refused("that would break a migration");
-        Snapshot stopped = plan.after().atRest();
-        Element started = stopped.with(Restart.end(stopped.document(), vm)).atRest().document();
+        Element started = plan.atRest().document();
         for (Outage it : plan.outages())
             if (ActiveOnHost.hosts(started, InstanceName.base(it.resource())).isEmpty())
                 return new Refused(it.resource() + " would not start again");

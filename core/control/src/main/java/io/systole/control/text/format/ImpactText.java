@@ -1,5 +1,11 @@
 package io.systole.control.text.format;
 
+import java.util.ArrayList;
+import io.systole.simulator.remedy.Fix;
+import java.util.LinkedHashMap;
+import java.util.List;
+import io.systole.model.NameList;
+
 import io.systole.model.InstanceName;
 import io.systole.scheduler.facts.migrationhistory.UncertainVm;
 import io.systole.scheduler.result.outage.HeldResource;
@@ -12,39 +18,42 @@ import java.util.HashSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/// Formats the impact of a plan on the running resources: the counts on the first line, then each outage with its cause and its
-/// fix, then the resources that are held, and why.
+/// Formats the impact of a forecast on the running resources: the counts on the first line, then each outage with its cause, then the
+/// resources that are held, and why. The fixes are a text of their own, because their search takes longer.
 public final class ImpactText {
     private ImpactText() {}
 
-    public static String render(AdvisedImpact advised, Display display) {
-        return withOutagesAndHolds(
-                new WrappedText(display).paragraph(count(advised.report())), advised);
+    public static String render(ImpactReport impact, Display display) {
+        return withOutagesAndHolds(new WrappedText(display).paragraph(count(impact)), impact);
+    }
+
+    /// Lists each fix once, with the resources that it helps.
+    public static String fixes(AdvisedImpact advised, Display display) {
+        var text = new WrappedText(display);
+        List<String> interrupted = advised.report().outages().stream().map(ResourceImpact::resource).toList();
+        var helped = new LinkedHashMap<String, List<String>>();
+        advised.fixes().forEach((resource, fix) -> helped.computeIfAbsent(fix.action(), _ -> new ArrayList<>()).add(resource));
+        for (List<String> resources : helped.values()) {
+            Fix fix = advised.fix(resources.getFirst()).orElseThrow();
+            String purpose = interrupted.contains(resources.getFirst()) ? "To avoid the outage of %s: " : "To let %s leave: ";
+            text.paragraph("  ", purpose.formatted(NameList.and(resources.stream().map(InstanceName::base).distinct().toList())) + fix.summary())
+                    .commands("      ", fix.steps());
+        }
+        return text.toString();
     }
 
     /// Like [#render], but lists the live migrations before the outages.
-    public static String withMoves(AdvisedImpact advised, Display display) {
-        ImpactReport impact = advised.report();
+    public static String withMoves(ImpactReport impact, Display display) {
         var text = new WrappedText(display).paragraph(count(impact));
         for (ResourceImpact.Live move : impact.live())
             text.paragraph(
                     "  ",
                     "%s migrates live from %s to %s"
                             .formatted(move.resource(), move.from(), move.to()));
-        return withOutagesAndHolds(text, advised);
+        return withOutagesAndHolds(text, impact);
     }
 
-    private static String withOutagesAndHolds(WrappedText text, AdvisedImpact advised) {
-        ImpactReport impact = advised.report();
-        // Resources with one cause have the same fix, which is shown only once.
-        var shown = new HashSet<String>();
-        BiConsumer<String, String> advise =
-                (purpose, resource) ->
-                        advised.fix(resource)
-                                .filter(it -> shown.add(it.action()))
-                                .ifPresent(it ->
-                                        text.paragraph("    ", purpose + ": " + it.summary())
-                                                .commands("        ", it.steps()));
+    private static String withOutagesAndHolds(WrappedText text, ImpactReport impact) {
         for (ResourceImpact.Outage outage : impact.outages()) {
             text.paragraph("  ", what(outage)).labelled("    why: ", outage.because());
             if (!outage.rules().isEmpty())
@@ -53,7 +62,6 @@ public final class ImpactText {
                         outage.rules().stream()
                                 .map(id -> "'" + id + "'")
                                 .collect(Collectors.joining(", ")));
-            advise.accept("to avoid it", outage.resource());
         }
         for (ResourceImpact.Leaves leaving : impact.leaving())
             text.paragraph(
@@ -72,7 +80,6 @@ public final class ImpactText {
             if (impact.doubts().stream().anyMatch(it -> it.resource().equals(stay.resource())))
                 continue;
             text.paragraph("  ", stay.describe());
-            advise.accept("to move it", stay.resource());
         }
         return text.toString();
     }
@@ -83,7 +90,7 @@ public final class ImpactText {
 
     /// Returns a summary such as `3 resources move live, 0 outages`.
     public static String count(ImpactReport impact) {
-        return count(impact.live().size(), impact.outages().size(), impact.doubts().size());
+        return count(impact.live().stream().map(ResourceImpact::resource).distinct().count(), impact.outages().size(), impact.doubts().size());
     }
 
     /// Returns the summary for these numbers. It leaves out "0 outages" while a resource is in doubt, because that would

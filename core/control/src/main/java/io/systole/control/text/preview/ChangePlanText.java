@@ -1,5 +1,7 @@
 package io.systole.control.text.preview;
 
+import io.systole.control.text.format.ForecastText;
+
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.assessment.status.SharedHost;
 import io.systole.control.cluster.report.HostPlatform;
@@ -38,7 +40,7 @@ public record ChangePlanText(ChangePlan plan) {
 
     /// Returns the warnings and remarks that accompany the plan, as sentences.
     public List<String> notes(Request request) {
-        var notes = new ArrayList<String>();
+        var notes = new ArrayList<>(ForecastText.notes(plan.before(), plan.forecast()));
         ChangePlan.cancelled(plan.before(), plan.changed())
                 .forEach(it -> notes.add(cancellation(it)));
         plan.overriddenPins().forEach(it -> notes.add(it.describe()));
@@ -123,7 +125,7 @@ public record ChangePlanText(ChangePlan plan) {
     /// Returns a warning for each host that the plan overfills or that is incompatible with its new guest, and for the hosts that have not reported what they offer.
     public Stream<String> capacityWarnings() {
         var warnings = new ArrayList<String>();
-        plan.schedule()
+        plan.forecast()
                 .overfills()
                 .forEach(it ->
                         warnings.add(
@@ -188,28 +190,24 @@ public record ChangePlanText(ChangePlan plan) {
                         .formatted(migration.resource(), migration.target(), migration.source());
     }
 
-    /// Describes the migrations, the outages and the held resources.
+    /// Describes the migrations, the outages, the held resources and their fixes.
     public String render(Display display) {
-        return ImpactText.withMoves(AdvisedImpact.of(plan.impact(), this::advisor), display);
+        return ImpactText.withMoves(plan.impact(), display) + ImpactText.fixes(AdvisedImpact.of(plan.impact(), plan.advisor()), display);
     }
 
-    private Advisor advisor() {
-        return Advisor.of(plan.before().afterRunningWork().schedule()).forWhatIf(plan.schedule());
+    /// Searches the fixes. The only one for a requested stop would be to withdraw the request.
+    public String fixes(Request request, Display display) {
+        return request.stopped().isPresent() || request instanceof ShutDownCluster
+                ? ""
+                : ImpactText.fixes(AdvisedImpact.of(plan.impact(), plan.advisor()), display);
     }
 
-    /// Like [#render(Display)], but also lists the starts and the notes.
+    /// Describes the migrations, the outages, the held resources and the starts, and adds the notes.
     public String render(Request request, Display display) {
         // All outages of a shutdown have the same cause, and its notes name them.
         if (request instanceof ShutDownCluster)
             return new WrappedText(display).lines(String.join("\n", notes(request))).toString();
-        // A requested stop gets no fixes: the only fix would be to withdraw the request.
-        var text =
-                new WrappedText(display)
-                        .verbatim(
-                                request.stopped().isPresent()
-                                        ? ImpactText.withMoves(
-                                                AdvisedImpact.withoutFixes(plan.impact()), display)
-                                        : render(display));
+        var text = new WrappedText(display).verbatim(ImpactText.withMoves(plan.impact(), display));
         Stream.concat(
                         plan.starts().entrySet().stream()
                                 .map(it -> it.getKey() + " starts on " + it.getValue()),

@@ -41,10 +41,8 @@ public final class DrainForecast {
         var estimate = MigrationEstimate.of(plans.getFirst().before());
         long seconds =
                 plans.stream()
-                        .mapToLong(it ->
-                                UsualDurations.timetable(it.schedule(), estimate)
-                                        .takes()
-                                        .toSeconds())
+                        .flatMap(it -> it.forecast().transitions().stream())
+                        .mapToLong(it -> UsualDurations.timetable(it.plan(), estimate).takes().toSeconds())
                         .sum();
         String time = seconds < 180 ? seconds + " s" : Math.round(seconds / 60.0) + " min";
         return Optional.of(
@@ -61,10 +59,10 @@ public final class DrainForecast {
                 });
     }
 
-    /// For an undrain, returns a note for each resource that the first transition does not bring back to its former host.
+    /// For an undrain, returns a note for each resource that the forecast does not bring back to its former host.
     static List<String> leftElsewhere(ChangePlan plan, List<NodeName> hosts) {
         Element document = plan.before().document();
-        var advice = new CommandAdvice(() -> plan.after().atRest());
+        var advice = new CommandAdvice(plan::atRest);
         var notes = new ArrayList<String>();
         for (NodeName host : hosts)
             for (String resource : Drain.ran(document, host)) {
@@ -98,7 +96,7 @@ public final class DrainForecast {
         return notes;
     }
 
-    /// Describes a move back that is requested, but is not part of the first transition. It may become possible when a clone has
+    /// Describes a move back that is requested, but is not in the forecast. It may become possible when a clone has
     /// set an attribute on the host.
     private static String unplannedReturn(
             ChangePlan plan, String resource, NodeName place, NodeName host) {

@@ -1,5 +1,8 @@
 package io.systole.control.text.preview;
 
+import io.systole.simulator.Execution;
+import io.systole.simulator.forecast.Forecast;
+
 import io.systole.control.cluster.view.OperatorReasonText;
 import io.systole.control.cluster.view.Snapshot;
 import io.systole.control.guest.migration.MigrationEstimate;
@@ -23,52 +26,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The moves and outages of one simulated transition of a `WhatIfPlanner`. Times count from the beginning of the whole plan.
+/// The moves in one transition of a forecast, of the resources that are not cloned. Times count from the beginning of the forecast.
 ///
 /// A `TimedStep` is one operation of the transition. A `PlannedStep` sums up those of one resource for the operator.
-record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, Duration ends) {
-    /// @param resources the resources whose steps are reported
-    /// @param failing   resources whose live migration fails, which ends the transition
-    static PlannedTransition of(
-            Schedule schedule,
-            AdvisedImpact impact,
-            Snapshot cluster,
-            MigrationEstimate migrations,
-            Duration begins,
-            Set<String> resources,
-            Set<String> failing) {
+record PlannedTransition(List<PlannedStep> steps, Duration ends) {
+    static PlannedTransition of(Forecast.Transition transition, Snapshot cluster, MigrationEstimate migrations, Duration begins) {
+        Schedule schedule = transition.plan();
+        Execution execution = transition.execution();
+        Set<String> resources = cluster.cib().resources().unclonedPrimitives();
         var timetable = UsualDurations.timetable(schedule, migrations);
         var byResource = new LinkedHashMap<String, List<TimedStep>>();
         for (TimedStep step : timetable.steps())
-            if (resources.contains(step.resource()))
-                byResource.computeIfAbsent(step.resource(), _ -> new ArrayList<>()).add(step);
-
+            if (resources.contains(step.resource())) byResource.computeIfAbsent(step.resource(), _ -> new ArrayList<>()).add(step);
         var steps = new ArrayList<PlannedStep>();
-        byResource.forEach((resource, ownSteps) ->
-                step(
-                                resource,
-                                ownSteps,
-                                schedule.explanation().why(resource),
-                                cluster,
-                                begins,
-                                failing.contains(resource))
-                        .ifPresent(steps::add));
-        List<PlannedOutage> outages =
-                impact.report().outages().stream()
-                        .map(outage ->
-                                outage(
-                                        outage,
-                                        impact.fix(outage.resource()),
-                                        byResource.getOrDefault(outage.resource(), List.of())))
-                        .toList();
-        // A failing migration ends the transition early.
+        byResource.forEach((resource, own) -> {
+            boolean fails = execution.failedMigrations().contains(resource);
+            if (fails || execution.hasChanged(resource, own.stream().map(PlannedTransition::host).toList()))
+                step(resource, own, schedule.explanation().why(resource), cluster, begins, fails).ifPresent(steps::add);
+        });
+        // A failure ends the transition early.
         Duration ends =
-                steps.stream()
-                        .filter(PlannedStep::fails)
-                        .map(step -> Duration.ofSeconds(step.starts() + step.takes()))
-                        .findFirst()
-                        .orElse(begins.plus(timetable.takes()));
-        return new PlannedTransition(List.copyOf(steps), outages, ends);
+                execution.failed().isEmpty()
+                        ? begins.plus(timetable.takes())
+                        : Duration.ofSeconds(steps.stream().mapToLong(it -> it.starts() + it.takes()).max().orElse(begins.toSeconds()));
+        return new PlannedTransition(List.copyOf(steps), ends);
     }
 
     /// Merges the operations of one resource into one step: a live migration, a restart, a start or a stop. Returns empty
@@ -125,23 +106,5 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
 
     private static NodeName host(TimedStep step) {
         return new NodeName(step.step().target().orElseThrow().name());
-    }
-
-    private static PlannedOutage outage(
-            Outage outage, Optional<Fix> fix, List<TimedStep> ownSteps) {
-        // Without a stop, the resource is down from the beginning of the transition.
-        Optional<Duration> began = find(ownSteps, Task.STOP).map(TimedStep::begins);
-        Optional<Long> seconds =
-                outage.to()
-                        .flatMap(_ -> find(ownSteps, Task.START))
-                        .map(start -> start.ends().minus(began.orElse(Duration.ZERO)).toSeconds());
-        return new PlannedOutage(
-                outage.resource(),
-                outage.from(),
-                outage.to(),
-                seconds,
-                outage.promotedOn().map(it -> "the promoted role moves to " + it + "; ").orElse("")
-                        + outage.because(),
-                Fix.lines(fix));
     }
 }

@@ -25,7 +25,7 @@ public final class RefusalText {
             case RequestRefusal.Stated(var text) -> text;
             case RequestRefusal.Explained(var answers) -> WhyText.render(answers).strip();
             case RequestRefusal.HostsBlocked(var hosts) ->
-                    hosts.entrySet().stream()
+                    hosts.get().entrySet().stream()
                             .map(it -> HostStateText.blocked(it.getKey(), it.getValue()))
                             .collect(Collectors.joining("\n"));
             case RequestRefusal.LastCopy(var copy) ->

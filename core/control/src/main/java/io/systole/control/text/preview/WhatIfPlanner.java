@@ -1,5 +1,10 @@
 package io.systole.control.text.preview;
 
+import java.util.Collections;
+import io.systole.simulator.forecast.Forecast;
+import io.systole.control.text.format.ForecastText;
+import io.systole.scheduler.placement.observe.RunningMigration;
+
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.control.assessment.risk.ClusterStatus;
@@ -18,7 +23,6 @@ import io.systole.control.request.change.ChangePlan.Verdict;
 import io.systole.control.request.change.MigrateResource;
 import io.systole.control.request.change.RelocateResource;
 import io.systole.control.request.change.Request;
-import io.systole.control.request.change.RequestedStop;
 import io.systole.control.request.change.ResourceRequest;
 import io.systole.control.request.change.RestoreConfiguration;
 import io.systole.control.request.change.UndrainHosts;
@@ -35,8 +39,6 @@ import io.systole.scheduler.result.outage.HeldResource;
 import io.systole.scheduler.result.outage.ImpactReport;
 import io.systole.scheduler.result.outage.ResourceImpact.Outage;
 import io.systole.simulator.Simulation;
-import io.systole.simulator.TransitionForecast;
-import io.systole.simulator.audit.LossSimulation;
 import io.systole.simulator.remedy.AdvisedAnswer;
 import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Advisor;
@@ -52,7 +54,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Simulates all transitions that a [WhatIf] leads to, and builds its [PlanReport].
+/// Builds the [PlanReport] of a [WhatIf] from its forecast.
 final class WhatIfPlanner {
     private final Snapshot before;
     private final WhatIf whatIf;
@@ -64,22 +66,11 @@ final class WhatIfPlanner {
     /// A sentence for each request about a resource that has nothing to change.
     private final List<String> objections = new ArrayList<>();
 
-    /// The primitives that are not cloned. The report has steps only for these.
-    private final Set<String> unclonedPrimitives;
-
     private final List<PlannedStep> steps = new ArrayList<>();
-    private final List<PlannedOutage> outages = new ArrayList<>();
-
-    /// The simulated time since the requests were made.
-    private Duration elapsed = Duration.ZERO;
-
-    /// Whether a transition interrupts a resource for another cause than a failure or loss.
-    private boolean hasPlannedOutage;
 
     WhatIfPlanner(Snapshot before, WhatIf whatIf) {
         this.before = before;
         this.whatIf = whatIf;
-        this.unclonedPrimitives = before.cib().resources().unclonedPrimitives();
         for (Request request : whatIf.requests()) {
             // Only a request about a resource is dropped if it has nothing to change. A drain that
             // is already under way, for example, is still simulated.
@@ -113,46 +104,44 @@ final class WhatIfPlanner {
         return request instanceof MigrateResource || request instanceof RelocateResource;
     }
 
-    /// Simulates one transition after the other, and skips ahead to the retry of a failed migration. Call this only once.
+    /// Call this only once.
     PlanReport make() {
-        var acceptedWhatIf = new WhatIf(accepted, whatIf.lost(), whatIf.failedMigrations());
-        Snapshot cluster = acceptedWhatIf.in(before).afterRunningWork();
-        boolean isChange = !CibValues.hasSameConfiguration(before.document(), cluster.document());
-        Schedule schedule = cluster.schedule();
-        var firstPlan = new ChangePlan(before, cluster.document(), schedule, schedule.impact());
-        // TransitionForecast can't be used: between the transitions migrations fail, time passes
-        // and requests end.
-        for (int round = 0; round < TransitionForecast.MAX_TRANSITIONS; round++) {
-            Optional<Instant> retry = schedule.nextRetry().filter(_ -> isAnyToRetry());
-            if (schedule.graph().hasWork()) {
-                Set<String> failing = yetToFail();
-                addTransition(schedule, cluster, failing);
-                Cib after = Simulation.after(schedule, WhatIf.failures(cluster.hosts(), failing));
-                cluster = atElapsedTime(withoutStops(after.root()));
-            } else if (retry.isPresent()) {
-                elapsed = Duration.between(before.now(), retry.get());
-                cluster = atElapsedTime(cluster.document());
-            } else break;
-            schedule = cluster.schedule();
+        ChangePlan plan = new WhatIf(accepted, whatIf.lost(), whatIf.failedMigrations()).planIn(before);
+        Duration elapsed = Duration.ZERO;
+        var estimate = MigrationEstimate.of(before);
+        for (Forecast.Transition it : plan.forecast().transitions()) {
+            // The forecast may have waited for a retry.
+            Duration begins = Collections.max(List.of(elapsed, Duration.between(before.now(), it.plan().input().now())));
+            var transition = PlannedTransition.of(it, before.at(it.plan()), estimate, begins);
+            steps.addAll(transition.steps());
+            elapsed = transition.ends();
         }
-        List<Blocker> blockers = blockers(schedule, firstPlan);
+        // The only fix for a requested stop would be to withdraw the request.
+        AdvisedImpact impact =
+                accepted.stream().anyMatch(it -> it.stopped().isPresent())
+                        ? AdvisedImpact.withoutFixes(plan.impact())
+                        : AdvisedImpact.of(plan.impact(), plan.advisor());
+        List<Blocker> blockers = blockers(plan);
         List<String> refusals = refusals();
-        var view = ClusterView.atRest(cluster);
+        var view = ClusterView.atRest(before, plan.advisor());
         return new PlanReport(
-                verdict(!blockers.isEmpty() || !refusals.isEmpty(), isChange),
-                summary(firstPlan.impact().doubts().size()),
+                verdict(!blockers.isEmpty() || !refusals.isEmpty(), plan),
+                ImpactText.count(
+                        steps.stream().filter(it -> it.how() == Manner.LIVE && !it.fails()).count(),
+                        plan.impact().outages().size(),
+                        plan.impact().doubts().size()),
                 elapsed.toSeconds(),
                 List.copyOf(steps),
-                outages.stream().map(this::withDowntime).toList(),
+                plan.impact().outages().stream().map(it -> outage(it, impact.fix(it.resource()))).toList(),
                 List.copyOf(blockers),
                 refusals,
                 cancelled(),
-                /* pinned= */ firstPlan.overriddenPins().stream()
+                /* pinned= */ plan.overriddenPins().stream()
                         .map(ChangePlan.OverriddenPin::resource)
                         .toList(),
-                notes(firstPlan),
+                notes(plan),
                 /* changes= */ accepted.stream().anyMatch(RestoreConfiguration.class::isInstance)
-                        ? ConfigurationDifference.between(before.document(), firstPlan.changed())
+                        ? ConfigurationDifference.between(before.document(), plan.changed())
                         : List.of(),
                 /* command= */ whatIf.requests().isEmpty()
                         ? Optional.empty()
@@ -160,14 +149,15 @@ final class WhatIfPlanner {
                                 whatIf.requests().stream()
                                         .map(Request::command)
                                         .collect(Collectors.joining(" && "))),
-                ClusterStatus.of(cluster, view, /* migrations= */ Map.of()));
+                ClusterStatus.of(view.snapshot(), view, /* migrations= */ Map.of()));
     }
 
     /// Returns the refused moves, the resources that the last plan still holds, and the VMs in doubt that block a drain.
-    private List<Blocker> blockers(Schedule lastPlan, ChangePlan firstPlan) {
+    private List<Blocker> blockers(ChangePlan plan) {
         var blockers = new ArrayList<>(refused);
-        Advisor.stays(lastPlan).forEach(it -> blockers.add(blocker(it)));
-        for (UncertainVm it : firstPlan.blockingDoubts())
+        List<String> cancelled = ChangePlan.cancelled(before, plan.changed()).map(RunningMigration::resource).toList();
+        for (var it : plan.advisor().stays()) if (!cancelled.contains(it.answer().resource())) blockers.add(blocker(it));
+        for (UncertainVm it : plan.blockingDoubts())
             if (blockers.stream().noneMatch(known -> known.vm().equals(it.resource())))
                 blockers.add(
                         new Blocker(
@@ -179,10 +169,10 @@ final class WhatIfPlanner {
         return blockers;
     }
 
-    private List<String> notes(ChangePlan firstPlan) {
-        var text = new ChangePlanText(firstPlan);
+    private List<String> notes(ChangePlan plan) {
+        var text = new ChangePlanText(plan);
         Stream<String> ofRequests = accepted.stream().flatMap(it -> text.notes(it).stream());
-        return Stream.of(objections.stream(), ofRequests, text.capacityWarnings())
+        return Stream.of(objections.stream(), ForecastText.notes(before, plan.forecast()).stream(), ofRequests, text.capacityWarnings())
                 .flatMap(it -> it)
                 .distinct()
                 .toList();
@@ -204,108 +194,12 @@ final class WhatIfPlanner {
         return List.copyOf(refusals);
     }
 
-    // ---- Transitions.
-
-    private Snapshot atElapsedTime(Element document) {
-        return new Snapshot(
-                document, before.now().plus(elapsed), before.choice(), before.reports());
-    }
-
-    /// Removes the temporary stop of each [Restart], so that the stopped resource may start again.
-    private Element withoutStops(Element document) {
-        Element changed = document;
-        for (Request request : accepted)
-            if (request.stopped().isPresent())
-                changed = Restart.end(changed, request.stopped().get());
-        return changed;
-    }
-
-    /// Returns the resources whose simulated failure is still to come. Only the first migration of each fails.
-    private Set<String> yetToFail() {
-        var failing = new HashSet<>(whatIf.failedMigrations());
-        for (PlannedStep step : steps) if (step.fails()) failing.remove(step.vm());
-        return failing;
-    }
-
-    /// Returns whether a VM whose migration has failed still waits for its next attempt: it has no successful step yet, and
-    /// the failure has not ended the request that moves it.
-    private boolean isAnyToRetry() {
-        return steps.stream()
-                .filter(PlannedStep::fails)
-                .filter(failed -> !isMigrateRequested(failed.vm()))
-                .anyMatch(failed ->
-                        steps.stream()
-                                .noneMatch(step -> step.vm().equals(failed.vm()) && !step.fails()));
-    }
-
-    /// Whether a `migrate` request moves the VM. Such a request ends when its migration fails.
-    private boolean isMigrateRequested(String vm) {
-        return accepted.stream()
-                .anyMatch(it ->
-                        it instanceof MigrateResource(var resource, _)
-                                && NameLookup.parts(before.document(), resource).contains(vm));
-    }
-
-    /// Adds the steps and outages of one transition, and advances the simulated time to its end.
-    private void addTransition(Schedule schedule, Snapshot cluster, Set<String> failing) {
-        AdvisedImpact impact = impact(schedule, cluster);
-        var transition =
-                PlannedTransition.of(
-                        schedule,
-                        impact,
-                        cluster,
-                        MigrationEstimate.of(before),
-                        elapsed,
-                        unclonedPrimitives,
-                        failing);
-        // A failure ends a transition. Steps that had not begun by then are planned again.
-        for (PlannedStep step : transition.steps())
-            steps.removeIf(old -> !old.fails() && replaces(step, old));
-        steps.addAll(transition.steps());
-        for (PlannedOutage outage : transition.outages())
-            outages.removeIf(
-                    old -> old.vm().equals(outage.vm()) && old.from().equals(outage.from()));
-        outages.addAll(transition.outages());
-        hasPlannedOutage |= impact.report().outages().stream().anyMatch(Outage::isPlanned);
-        elapsed = transition.ends();
-    }
-
-    /// Whether `step` takes the same VM from the same host as the earlier step.
-    private static boolean replaces(PlannedStep step, PlannedStep earlier) {
-        return step.vm().equals(earlier.vm())
-                && step.from().isPresent()
-                && step.from().equals(earlier.from());
-    }
-
-    /// Returns what a transition interrupts, with fixes. The first one also has the resources that went down with the lost
-    /// hosts. A requested stop gets no fixes, because the only fix would be to withdraw the request.
-    private AdvisedImpact impact(Schedule schedule, Snapshot cluster) {
-        boolean isFirst = elapsed.isZero() && steps.isEmpty();
-        ImpactReport impact =
-                isFirst && !whatIf.lost().isEmpty()
-                        ? LossSimulation.impact(schedule, before.observe())
-                        : schedule.impact();
-        var stopped = accepted.stream().flatMap(it -> it.stopped().stream()).toList();
-        for (String resource : stopped) impact = RequestedStop.of(cluster, resource, impact);
-        return stopped.isEmpty()
-                ? AdvisedImpact.of(
-                        impact,
-                        () -> Advisor.of(before.afterRunningWork().schedule()).forWhatIf(schedule))
-                : AdvisedImpact.withoutFixes(impact);
-    }
-
-    // ---- The report.
-
-    private Verdict verdict(boolean isBlocked, boolean isChange) {
+    private Verdict verdict(boolean isBlocked, ChangePlan plan) {
         if (isBlocked) return Verdict.BLOCKED;
-        if (hasPlannedOutage) return Verdict.OUTAGE;
-        return steps.isEmpty() && !isChange ? Verdict.NOTHING : Verdict.LIVE;
-    }
-
-    private String summary(int doubts) {
-        long live =
-                steps.stream().filter(step -> step.how() == Manner.LIVE && !step.fails()).count();
-        return ImpactText.count(live, outages.size(), doubts);
+        if (!plan.outages().isEmpty()) return Verdict.OUTAGE;
+        return steps.isEmpty() && plan.impact().outages().isEmpty() && CibValues.hasSameConfiguration(before.document(), plan.changed())
+                ? Verdict.NOTHING
+                : Verdict.LIVE;
     }
 
     private static Blocker blocker(AdvisedAnswer<HeldResource> advised) {
@@ -340,21 +234,18 @@ final class WhatIfPlanner {
                         .noneMatch(step -> step.from().filter(host::equals).isPresent());
     }
 
-    /// Fills in the downtime of a resource that starts again in a later transition.
-    private PlannedOutage withDowntime(PlannedOutage outage) {
-        if (outage.seconds().isPresent() || outage.to().isEmpty()) return outage;
-        Optional<PlannedStep> stop = find(outage.vm(), Manner.STOP);
-        Optional<Long> seconds =
-                find(outage.vm(), Manner.START)
-                        .flatMap(start ->
-                                stop.map(it -> start.starts() + start.takes() - it.starts()));
+    /// Without a stop, the resource is down from the beginning.
+    private PlannedOutage outage(Outage outage, Optional<Fix> fix) {
+        String vm = outage.resource();
+        long stopped = find(vm, Manner.STOP).map(PlannedStep::starts).orElse(0L);
+        Optional<Long> seconds = find(vm, Manner.RESTART).map(PlannedStep::takes).or(() -> find(vm, Manner.START).map(it -> it.starts() + it.takes() - stopped));
         return new PlannedOutage(
-                outage.vm(),
+                vm,
                 outage.from(),
                 outage.to(),
-                seconds,
-                outage.reason(),
-                outage.remedies());
+                seconds.filter(_ -> outage.to().isPresent()),
+                outage.promotedOn().map(it -> "the promoted role moves to " + it + "; ").orElse("") + outage.because(),
+                Fix.lines(fix));
     }
 
     private Optional<PlannedStep> find(String vm, Manner how) {

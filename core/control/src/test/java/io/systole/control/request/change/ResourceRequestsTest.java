@@ -1,5 +1,7 @@
 package io.systole.control.request.change;
 
+import io.systole.simulator.Simulation;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -97,7 +99,7 @@ class ResourceRequestsTest {
         Element stopping = after(new RestartResource("web"), Documents.settled());
         assertTrue(PendingChanges.hasUnfinishedRequests(stopping));
         assertEquals(Optional.empty(), PendingChanges.due(view(stopping, NOW)), "it still runs");
-        Element down = cluster(stopping).afterTransition().document();
+        Element down = Simulation.after(cluster(stopping).schedule()).root();
         assertTrue(
                 CibValues.hasSameConfiguration(
                         Documents.settled(), PendingChanges.due(view(down, NOW)).orElseThrow()));
@@ -106,7 +108,7 @@ class ResourceRequestsTest {
     @Test
     void aRestartedResourceStartsAgainByItselfIfNobodyFollowsTheRequestUp() {
         Element stopping = after(new RestartResource("web"), Documents.settled());
-        Element down = cluster(stopping).afterTransition().document();
+        Element down = Simulation.after(cluster(stopping).schedule()).root();
         assertFalse(cluster(down).schedule().graph().hasWork());
         var later = NOW.plus(Duration.ofMinutes(11));
         assertTrue(new Snapshot(down, later, _ -> Policy.PACEMAKER).schedule().graph().hasWork());

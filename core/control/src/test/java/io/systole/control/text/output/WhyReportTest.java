@@ -1,5 +1,7 @@
 package io.systole.control.text.output;
 
+import io.systole.simulator.Simulation;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -80,7 +82,7 @@ class WhyReportTest {
     @Test
     void whatGoesBackAfterADrainRanThereBefore() {
         Element drained = Drain.begin(Documents.settled(), XEN1, NOW);
-        Element left = cluster(drained).afterTransition().document();
+        Element left = Simulation.after(cluster(drained).schedule()).root();
         assertEquals(
                 List.of("web ran on xen1 before the drain"),
                 why(Drain.end(left, XEN1, NOW)).because());
@@ -141,14 +143,14 @@ class WhyReportTest {
                                                 "type",
                                                 "fence_ipmilan")));
         var failed = new PastFencing(XEN1, FenceAction.REBOOT, Optional.of(XEN2), NOW, false);
-        var lost =
+        Snapshot whole =
                 new Snapshot(
                                 fenced,
                                 NOW,
                                 _ -> Policy.CONTINUITY,
                                 new DaemonReports(
-                                        Optional.empty(), List.of(failed), HostPrechecks.NONE))
-                        .withLost(List.of(XEN1));
+                                        Optional.empty(), List.of(failed), HostPrechecks.NONE));
+ Snapshot lost = whole.at(whole.forecast().withLost(List.of(XEN1)).first());
         var why = WhyReport.of(lost, "web").getFirst();
         assertTrue(
                 why.answer().startsWith("The fencing of xen1 has failed, and web waits for it."),

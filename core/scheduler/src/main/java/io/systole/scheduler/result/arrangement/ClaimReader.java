@@ -398,7 +398,8 @@ final class ClaimReader {
             add(claim, Goal.Kind.RUNS, resource, loss, runs);
             return;
         }
-        add(claim, Goal.Kind.RUNS, resource, isVm ? Loss.VM_STOPS : Loss.SERVICE_STOPS, runs);
+        Loss ofService = claim.mayStay ? Loss.SERVICE_STOPS : Loss.LEAVING_SERVICE_STOPS;
+        add(claim, Goal.Kind.RUNS, resource, isVm ? Loss.VM_STOPS : ofService, runs);
         if (!claim.isServing) return;
         Node home = nodes.get(claim.home);
         boolean consents =
@@ -492,7 +493,7 @@ final class ClaimReader {
                     anywhere(part),
                     Goal.Kind.RUNS,
                     clone,
-                    Loss.SERVICE_STOPS,
+                    part.upNow().intersects(part.hosts()) ? Loss.SERVICE_STOPS : Loss.LEAVING_SERVICE_STOPS,
                     clone.children().stream().anyMatch(it -> assignment.location(it).isPresent()));
     }
 

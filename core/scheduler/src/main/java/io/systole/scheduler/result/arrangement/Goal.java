@@ -25,6 +25,8 @@ record Goal(Claim claim, Kind kind, Weight weight, boolean isMetAlready) {
         LEAVING_VM_RESTARTS,
         VM_STOPS,
         SERVICE_STOPS,
+        /// It can't stay where it is, which is no reason to stop another.
+        LEAVING_SERVICE_STOPS,
         VM_STAYS_DOWN,
         SERVICE_STAYS_DOWN,
         INSTANCE_STOPS,

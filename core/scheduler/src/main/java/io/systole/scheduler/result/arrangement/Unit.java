@@ -22,7 +22,7 @@ final class Unit {
     /// How many of them could stay, and so move only for room.
     final int staying;
 
-    /// Whether measured memory must suffice. It limits what could stay where it is, and what was granted that.
+    /// Whether measured memory must suffice. It limits what could stay where it is, unless a rival may need that host, and what was granted that.
     final boolean mustFit;
 
     Unit(List<Claim> claims, GrantedGoals granted) {
@@ -44,7 +44,7 @@ final class Unit {
         staying = placed;
         isResident = placed == claims.size();
         mustFit =
-                claims.stream().allMatch(it -> it.mayStay && !it.mayOverfill)
+                claims.stream().allMatch(it -> it.mayStay && !it.mayOverfill && it.rivals.stream().allMatch(rival -> rival.mayStay))
                         || claims.stream().anyMatch(it -> granted.has(it, Goal.Kind.FITS));
         if (!isResident && rivals.stream().anyMatch(claims::contains)) hosts.clear();
     }

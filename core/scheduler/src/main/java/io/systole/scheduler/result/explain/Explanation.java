@@ -83,6 +83,11 @@ public final class Explanation {
         return Observation.of(situation);
     }
 
+    /// Returns how many plans the decision has taken.
+    public int rounds() {
+        return Math.max(1, rounds.size());
+    }
+
     public Summary summary() {
         return summary;
     }

@@ -1,5 +1,7 @@
 package io.systole.scheduler.result.hold;
 
+import io.systole.scheduler.facts.migrationhistory.MigrationState;
+
 import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
@@ -154,6 +156,7 @@ final class NeededResources {
         var activity = situation.of(dependant);
         var nodes = new LinkedHashSet<>(activity.active());
         nodes.addAll(activity.migration().possibleNodes());
+        if (activity.migration() instanceof MigrationState.Copying it) nodes.add(it.target());
         nodes.removeIf(node -> !situation.of(node).isReachable());
         if (!newHolds.containsKey(dependant))
             for (PlannedAction action : review.analysis().chosen(dependant))

@@ -62,6 +62,10 @@ public sealed interface ResourceImpact {
                     promotedOn);
         }
 
+        public Outage causedBy(String text) {
+            return new Outage(resource, canMigrate, from, to, root, kind, justification, text, rules, promotedOn);
+        }
+
         /// Whether the outage has another cause than a failure or loss.
         public boolean isPlanned() {
             return justification != Justification.FORCED;

@@ -1,4 +1,7 @@
-package io.systole.simulator.audit;
+package io.systole.simulator.forecast;
+
+import io.systole.simulator.Execution;
+import io.systole.model.Task;
 
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
@@ -9,7 +12,6 @@ import io.systole.model.NodeName;
 import io.systole.model.Score;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.result.outage.ResourceImpact.Outage;
-import io.systole.simulator.Simulation;
 import java.util.Optional;
 
 /// Swaps the promotion scores after a simulated switchover, in which the promoted role moves to another node. A real agent gives
@@ -19,8 +21,9 @@ final class Switchovers {
     private Switchovers() {}
 
     /// Returns the CIB after the plan, with the promotion scores of both ends of each switchover exchanged.
-    static Cib after(Schedule schedule) {
-        Cib after = Simulation.after(schedule);
+    static Cib after(Schedule schedule, Execution execution) {
+        Cib after = execution.after();
+        if (execution.done().stream().noneMatch(it -> it.operation().equals(Task.PROMOTE))) return after;
         Element root = after.root();
         for (Outage it : schedule.impact().outages())
             if (it.promotedOn().isPresent())

@@ -1,0 +1,28 @@
+package io.systole.random;
+
+import java.util.ArrayList;
+import io.systole.simulator.forecast.Forecast;
+import java.util.List;
+import io.systole.scheduler.Schedule;
+import io.systole.simulator.Simulation;
+import io.systole.control.cluster.view.Snapshot;
+
+/// Carries out plans until one has nothing to do. The judges use it in place of the product's forecast, which they judge.
+public final class Transitions {
+    private static final int MOST = 8;
+
+    private Transitions() {}
+
+    public static List<Schedule> from(Schedule first) {
+        var plans = new ArrayList<>(List.of(first));
+        while (plans.getLast().graph().hasWork() && plans.size() <= MOST)
+            plans.add(first.input().with(Simulation.after(plans.getLast())).schedule());
+        return plans;
+    }
+
+    /// Returns the product's forecast that begins with the plan.
+    static Forecast forecast(Schedule first) {
+        Schedule.Input input = first.input();
+        return Snapshot.ofSaved(input.cib(), input.now(), input.policy()).forecast(first);
+    }
+}
